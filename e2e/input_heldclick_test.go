@@ -88,23 +88,23 @@ func TestClickOutlastsTheEditor(t *testing.T) {
 }
 
 // startClass begins a class at an address, and returns its teacher and the address of the class.
-func startClass(t *testing.T, address string) (teacher *tab, room string) {
+func startClass(t *testing.T, address string) (teacher *tab, classroom string) {
 	t.Helper()
 	teacher = newTab(t, scriptOn)
 	openLive(teacher, address)
 	teacher.click(more)
 	teacher.click("#class")
 	teacher.wait("html[data-live][data-presents]")
-	room = teacher.location()
-	want(t, "where the teacher is", path.Base(path.Dir(room)), "room")
-	return teacher, room
+	classroom = teacher.location()
+	want(t, "where the teacher is", path.Base(path.Dir(classroom)), "room")
+	return teacher, classroom
 }
 
 // TestClickOutlastsTheTeacher presses a control on a follower's page while the teacher removes it.
 func TestClickOutlastsTheTeacher(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, at(common(t), "k=14&p=report"))
-	follower := newCountingTab(t, room)
+	teacher, classroom := startClass(t, at(common(t), "k=14&p=report"))
+	follower := newCountingTab(t, classroom)
 	clickAcrossAnswer(follower, "#on-a2", func() { teacher.press(kb.End) })
 	follower.shows("27")
 }

@@ -229,9 +229,9 @@ func TestInputsDuringPlay(t *testing.T) {
 func TestTeacherInAHurry(t *testing.T) {
 	t.Parallel()
 	front := newHoldingProxy(t, common(t))
-	teacher, room := startClass(t, at(front.base, "e=a1"))
+	teacher, classroom := startClass(t, at(front.base, "e=a1"))
 	student := newTab(t, scriptOn)
-	openLive(student, common(t)+strings.TrimPrefix(room, front.base))
+	openLive(student, common(t)+strings.TrimPrefix(classroom, front.base))
 	wantShown := func(address string) {
 		t.Helper()
 		want(t, "the teacher's address", teacher.attr("html", "data-at"), address)
@@ -260,12 +260,12 @@ func TestTeacherInAHurry(t *testing.T) {
 // TestRemoteInAHurry presents a walkthrough to a class. The chapter "purge" has its first question.
 func TestRemoteInAHurry(t *testing.T) {
 	t.Parallel()
-	const lesson = "/s/hdds-17458/walk/"
+	const walkthrough = "/s/hdds-17458/walk/"
 	front := newHoldingProxy(t, common(t))
-	teacher, _ := startClass(t, front.base+lesson+"healthy")
+	teacher, _ := startClass(t, front.base+walkthrough+"healthy")
 	wantShown := func(chapter string) {
 		t.Helper()
-		want(t, "the teacher's address", teacher.attr("html", "data-at"), lesson+chapter)
+		want(t, "the teacher's address", teacher.attr("html", "data-at"), walkthrough+chapter)
 	}
 	teacher.press("f")
 	front.during(teacher, func() {

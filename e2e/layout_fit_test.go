@@ -8,9 +8,9 @@ import (
 	"testing"
 )
 
-// stageFaults lists the texts of a stage that are cut, small, outside their box, on top of each other or
+// diagramFaults lists the texts of a stage that are cut, small, outside their box, on top of each other or
 // crossed by a border, the entries of a log that do not stand under their numbers, and a failure that is out of sight.
-const stageFaults = `(() => {
+const diagramFaults = `(() => {
 	const out = [], texts = [], all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((e) => e.checkVisibility());
 	const clipped = new Map([[null, false]]);
 	const isClipped = (e) => clipped.get(e) ?? clipped.set(e, getComputedStyle(e).clipPath !== "none" || isClipped(e.parentElement)).get(e);
@@ -82,9 +82,9 @@ const stageFaults = `(() => {
 	return [...new Set(out)].join("; ");
 })()`
 
-// TestStageFaultsSeesABorder is the control of stageFaults: it moves the heads of the slots onto their outlines, and
+// TestDiagramFaultsSeesABorder is the control of diagramFaults: it moves the heads of the slots onto their outlines, and
 // takes the fill from the tag of a pause.
-func TestStageFaultsSeesABorder(t *testing.T) {
+func TestDiagramFaultsSeesABorder(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOff)
 	tb.size(1366, 650)
@@ -93,17 +93,17 @@ func TestStageFaultsSeesABorder(t *testing.T) {
 		"/s/hdds-17458?k=19&p=as-run": `document.querySelector(".stage .pause-tag").style.background = "none", `,
 	} {
 		tb.open(common(t) + path)
-		want(t, "the faults of "+path+" before", eval[string](tb, stageFaults), "")
-		if faults := eval[string](tb, plant+stageFaults); !strings.Contains(faults, "a border crosses") {
+		want(t, "the faults of "+path+" before", eval[string](tb, diagramFaults), "")
+		if faults := eval[string](tb, plant+diagramFaults); !strings.Contains(faults, "a border crosses") {
 			t.Errorf("the faults of %s are %q, want a border through a word", path, faults)
 		}
 	}
 }
 
-// TestStageFits measures states that have many nodes, long values and full queues in each window.
-func TestStageFits(t *testing.T) { testStageFits(t, quickCases) }
+// TestDiagramFits measures states that have many nodes, long values and full queues in each window.
+func TestDiagramFits(t *testing.T) { testDiagramFits(t, quickCases) }
 
-func testStageFits(t *testing.T, p portion) {
+func testDiagramFits(t *testing.T, p portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
@@ -126,7 +126,7 @@ func testStageFits(t *testing.T, p portion) {
 		tb.open(base + "/s/" + state)
 		for _, size := range [][2]int{{1920, 950}, {1440, 780}, {1366, 650}, {1280, 720}, {1024, 768}, {820, 1180}, {390, 844}} {
 			tb.size(size[0], size[1])
-			if faults := eval[string](tb, stageFaults); faults != "" {
+			if faults := eval[string](tb, diagramFaults); faults != "" {
 				t.Errorf("%s at %v has layout faults, want none: %s", state, size, faults)
 			}
 		}

@@ -69,7 +69,7 @@ func stepThrough(t *testing.T, tb *tab) {
 	if len(first) < 5 || length == 0 {
 		t.Fatalf("%s has no stage, or no run", tb.location())
 	}
-	const stepAndMeasure = pressNext + ".then(() => ({Boxes: " + boxes + ", Cut: " + stageFaults + ".split('; ').filter(Boolean)}))"
+	const stepAndMeasure = pressNext + ".then(() => ({Boxes: " + boxes + ", Cut: " + diagramFaults + ".split('; ').filter(Boolean)}))"
 	cut := map[string]bool{}
 	for step := 1; step <= length; step++ {
 		now := eval[struct{ Boxes, Cut []string }](tb, stepAndMeasure)

@@ -48,7 +48,7 @@ func testEveryPresetFits(t *testing.T, p portion) {
 		tb.open(base + path)
 		overflow := ""
 		tb.atEachSize(sizes, func(size [2]int) {
-			want(t, fmt.Sprint("the faults of ", path, size), eval[string](tb, stageFaults), "")
+			want(t, fmt.Sprint("the faults of ", path, size), eval[string](tb, diagramFaults), "")
 			overflow += scrolled(tb, ".mid")
 		})
 		return overflow == ""
@@ -87,7 +87,7 @@ func TestTasksAndEmbedNeedNoScrolling(t *testing.T) {
 		tb.open(base + path)
 		for _, size := range sizes {
 			tb.size(size[0], size[1])
-			want(t, fmt.Sprint("the faults of ", path, size), eval[string](tb, stageFaults), "")
+			want(t, fmt.Sprint("the faults of ", path, size), eval[string](tb, diagramFaults), "")
 			wantInSight(t, tb, ".stage")
 		}
 	}
@@ -119,7 +119,7 @@ func testChaptersFit(t *testing.T, p portion) {
 				want(t, "whether a laptop stacks the columns of "+path, eval[bool](tb, isStacked), false)
 				return
 			}
-			want(t, fmt.Sprint("the faults of ", path, size), eval[string](tb, stageFaults), "")
+			want(t, fmt.Sprint("the faults of ", path, size), eval[string](tb, diagramFaults), "")
 			if size == phone {
 				want(t, "whether a phone stacks the columns of "+path, eval[bool](tb, isStacked), tb.exists(".replicas"))
 				want(t, "the columns that a phone moves in "+path, eval[string](tb, moved), "")
@@ -183,7 +183,7 @@ func TestSavedComparisonsFit(t *testing.T) {
 		tb.open(fileURL(t, page) + "#s" + failure[1])
 		tb.wait(".stage .harm")
 		tb.atEachSize([][2]int{{1280, 720}, {1366, 650}, {1440, 780}}, func(size [2]int) {
-			faults := strings.Split(eval[string](tb, stageFaults), "; ")
+			faults := strings.Split(eval[string](tb, diagramFaults), "; ")
 			isCut := func(fault string) bool { return strings.HasPrefix(fault, "outside its box") }
 			if slices.ContainsFunc(faults, isCut) {
 				t.Errorf("the saved comparison of %s at %v has the faults %q, want each text inside its box", s.ID, size, faults)
@@ -209,7 +209,7 @@ func testRandomStatesFit(t *testing.T, p portion) {
 	for _, link := range casesOf(p, links) {
 		tb.open(base + link)
 		tb.atEachSize([][2]int{{1280, 720}, {1920, 950}, {820, 1180}, {390, 844}}, func(size [2]int) {
-			if faults := eval[string](tb, stageFaults); faults != "" {
+			if faults := eval[string](tb, diagramFaults); faults != "" {
 				t.Errorf("%s at %v has layout faults, want none: %s", link, size, faults)
 			}
 		})

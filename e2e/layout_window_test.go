@@ -127,14 +127,14 @@ func TestPanel(t *testing.T) {
 	})
 }
 
-// TestPanelUnderTheStage checks a tablet, on which Back and Next stay while the rest scrolls.
-func TestPanelUnderTheStage(t *testing.T) {
+// TestPanelUnderTheDiagram checks a tablet, on which Back and Next stay while the rest scrolls.
+func TestPanelUnderTheDiagram(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
 	tb.size(820, 700)
 	openLive(tb, at(common(t), "k=15&p=report"))
-	const isUnderStage = `side.getBoundingClientRect().top >= board.getBoundingClientRect().bottom`
-	want(t, "whether the panel is under the stage", eval[bool](tb, isUnderStage), true)
+	const isUnderDiagram = `side.getBoundingClientRect().top >= board.getBoundingClientRect().bottom`
+	want(t, "whether the panel is under the stage", eval[bool](tb, isUnderDiagram), true)
 	tb.click(".verdict a.opens")
 	wantInSight(t, tb, "#verdict", "[data-topic=cause]", "#go-forward")
 }

@@ -194,23 +194,23 @@ func TestExpiredLoginInClass(t *testing.T) {
 	g := newGateway(t, common(t))
 	teacher := newHinderedTab(t)
 	student := newHinderedTab(t)
-	room := beginClass(teacher, g.base)
-	openLive(student, g.base+room)
+	classroom := beginClass(teacher, g.base)
+	openLive(student, g.base+classroom)
 
 	g.put(expiredLogin(t, teacher, student))
 	awaitText(student, "#along", "sign in")
 	student.click("#reload")
 	student.wait("#sign-in")
-	want(t, "where the student returns", student.text("#sign-in"), room)
+	want(t, "where the student returns", student.text("#sign-in"), classroom)
 
 	awaitText(teacher, "#present-now", "sign in")
 	teacher.click("#go-forward")
 	teacher.wait("#sign-in")
-	want(t, "where the teacher returns", teacher.text("#sign-in"), room)
+	want(t, "where the teacher returns", teacher.text("#sign-in"), classroom)
 
 	g.put(noObstacle)
-	teacher.open(g.base + room)
-	student.open(g.base + room)
+	teacher.open(g.base + classroom)
+	student.open(g.base + classroom)
 	student.shows("3")
 }
 
@@ -246,11 +246,11 @@ func TestClassWithoutSockets(t *testing.T) {
 	t.Run("a student catches up with a reload", func(t *testing.T) {
 		teacher := newTab(t, scriptOn)
 		student := newHinderedTab(t)
-		room := beginClass(teacher, common(t))
+		classroom := beginClass(teacher, common(t))
 		witness := newTab(t, scriptOn)
-		openLive(witness, common(t)+room)
+		openLive(witness, common(t)+classroom)
 		want(t, "whether a connected student is offered a reload", visible(witness, "#reload"), false)
-		student.open(g.base + room)
+		student.open(g.base + classroom)
 		awaitText(student, "#along", refusal)
 		teacher.click("#go-forward")
 		witness.shows("3")
@@ -259,7 +259,7 @@ func TestClassWithoutSockets(t *testing.T) {
 	})
 	t.Run("the teacher learns that the class sees no steps", func(t *testing.T) {
 		teacher := newHinderedTab(t)
-		room := beginClass(teacher, g.base)
+		classroom := beginClass(teacher, g.base)
 		awaitText(teacher, "#present-now", refusal)
 		says(t, teacher, "#present-now", "does not see your steps")
 		want(t, "whether the bar says that students see every step", teacher.exists("#room .d:not([hidden])"), false)
@@ -268,7 +268,7 @@ func TestClassWithoutSockets(t *testing.T) {
 
 		g.put(noObstacle)
 		student := newTab(t, scriptOn)
-		student.open(g.base + room)
+		student.open(g.base + classroom)
 		eval[bool](teacher, `dispatchEvent(new Event("online"))`) // it would try again within seconds
 		student.shows("3")
 		want(t, "whether the bar says so with a socket", teacher.exists("#room .d:not([hidden])"), true)

@@ -141,9 +141,9 @@ func TestPlayTellsTheStory(t *testing.T) {
 // steps pass, and that a pause brings all of them to the step on the stage.
 func TestRoutineStepsAreSilent(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, at(common(t), "k=15&p=report"))
+	teacher, classroom := startClass(t, at(common(t), "k=15&p=report"))
 	student := newTab(t, scriptOn)
-	student.open(room)
+	student.open(classroom)
 	student.shows("15")
 	teacher.motion(true)
 	eval[bool](teacher, holdSteps)

@@ -95,10 +95,10 @@ func TestCompareEventsAndFills(t *testing.T) {
 // A class votes in a comparison without opening a menu, and sees the counts on the same buttons.
 func TestVoteInCompare(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, at(common(t), "k=15&w=patched&p=report"))
+	teacher, classroom := startClass(t, at(common(t), "k=15&w=patched&p=report"))
 	phone := newTab(t, scriptOn)
 	phone.size(390, 844)
-	openLive(phone, room)
+	openLive(phone, classroom)
 	teacher.click("#vote")
 	awaitText(phone, "#verdict", voteQuestion)
 	wantInSight(t, phone, ".event-row .event")

@@ -39,7 +39,7 @@ func TestCureFitsItsCell(t *testing.T) {
 		want(t, "the number of green cells of "+link, len(tb.texts(".stage .cured")), 1)
 		for _, size := range screens {
 			tb.size(size[0], size[1])
-			want(t, fmt.Sprint("the faults of ", link, size), eval[string](tb, stageFaults), "")
+			want(t, fmt.Sprint("the faults of ", link, size), eval[string](tb, diagramFaults), "")
 			if size[0] >= 1280 && !eval[bool](tb, isQuoteShown) {
 				t.Errorf("%s at %v leaves its quote to the tip, want it in the cell", link, size)
 			}

@@ -33,20 +33,20 @@ func testEndingsAndPlay(t *testing.T, p portion) {
 		openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
 		tb.motion(false)
 		playTo(".verdict.bad")
-		harm := tb.attr("#view", "data-step")
-		isEnd := harm == tb.attr("#view", "data-drawn")
+		failure := tb.attr("#view", "data-step")
+		isEnd := failure == tb.attr("#view", "data-drawn")
 		tb.click("#ending-second")
 		tb.wait("#ending-second[aria-current]")
 		if isEnd {
-			harm = tb.attr("#view", "data-drawn")
+			failure = tb.attr("#view", "data-drawn")
 		}
-		want(t, "the step of "+s.ID+" with the patch", tb.attr("#view", "data-step"), harm)
+		want(t, "the step of "+s.ID+" with the patch", tb.attr("#view", "data-step"), failure)
 		acts := tb.attr("#mark-effect", "data-step")
 		ending := tb.attr("#ending-second", "data-outcome")
 		switch {
 		case ending != "well": // "Code" links only to a cure
 			tb.click("#mark-effect")
-		case acts != harm:
+		case acts != failure:
 			tb.unfold("code")
 			tb.click("#see-it-act")
 		}
@@ -98,9 +98,9 @@ func TestShowMe(t *testing.T) {
 	tb.wait("#take-back[hidden]")
 }
 
-// TestNextFollowsTheWay takes the announced way by key, faster than a search could answer, and then
+// TestNextFollowsTheCounterexample takes the announced way by key, faster than a search could answer, and then
 // leaves the same run alone.
-func TestNextFollowsTheWay(t *testing.T) {
+func TestNextFollowsTheCounterexample(t *testing.T) {
 	t.Parallel()
 	const own = "e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2"
 	base := common(t)

@@ -77,7 +77,7 @@ func TestCrashedVoterRestartsFromBesideItsName(t *testing.T) {
 	tb.click("#in-cx3")
 	tb.wait(".head > .event-slot > #on-rs3")
 	want(t, "the height of om3 after its crash", eval[int](tb, height), before)
-	want(t, "the faults of the diagram", eval[string](tb, stageFaults), "")
+	want(t, "the faults of the diagram", eval[string](tb, diagramFaults), "")
 	tb.click("#on-rs3")
 	tb.wait(`#view[data-step="3"]`)
 }

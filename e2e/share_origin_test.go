@@ -123,22 +123,22 @@ func TestForwardedPortInShare(t *testing.T) {
 func TestForwardedPortInAClass(t *testing.T) {
 	t.Parallel()
 	origin := forwardPort(t, common(t))
-	teacher, room := startClass(t, origin+bookmarkedChapter)
+	teacher, classroom := startClass(t, origin+bookmarkedChapter)
 	teacher.click("[popovertarget=invite]")
-	want(t, "the invitation", teacher.text(".join"), room)
+	want(t, "the invitation", teacher.text(".join"), classroom)
 	says(t, teacher, "#invite", "--base")
 	wantNoText(teacher, "#room", "Only this machine")
 	wantNoText(teacher, "#room", "--addr")
 	teacher.screenshot("forwarded-invitation")
 	teacher.click("#invite form button")
-	says(t, teacher, "main .line", room+"/take?")
+	says(t, teacher, "main .line", classroom+"/take?")
 }
 
 func TestForwardedPortIsNotAssumed(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, common(t)+bookmarkedChapter)
+	teacher, classroom := startClass(t, common(t)+bookmarkedChapter)
 	teacher.click("[popovertarget=invite]")
-	want(t, "the invitation", teacher.text(".join"), room)
+	want(t, "the invitation", teacher.text(".join"), classroom)
 	says(t, teacher, "#invite", "Only this machine", "--addr")
 	wantNoText(teacher, "#room", "--base")
 	teacher.click("[popovertarget=share]")

@@ -229,11 +229,11 @@ func (s *staticSite) testStepping(t *testing.T, tb *tab) {
 	s.wantServerState(t, tb)
 
 	openLive(tb, at(s.base, "p=report"))
-	shipped := tb.attr("#view", "data-digest")
+	unpatched := tb.attr("#view", "data-digest")
 	clickToChange(tb, "#patch-om2")
 	s.wantServerState(t, tb)
 	patched := tb.attr("#view", "data-digest")
-	want(t, "whether the patch changes the state", patched != shipped, true)
+	want(t, "whether the patch changes the state", patched != unpatched, true)
 	tb.stopWorker()
 	tb.reload()
 	tb.wait("html[data-live]")

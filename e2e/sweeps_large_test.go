@@ -34,6 +34,6 @@ func TestLargeRandomStatesFit(t *testing.T) { testRandomStatesFit(t, otherCases)
 
 func TestLargeReadings(t *testing.T) { testReadings(t, otherCases) }
 
-func TestLargeStageFits(t *testing.T) { testStageFits(t, otherCases) }
+func TestLargeDiagramFits(t *testing.T) { testDiagramFits(t, otherCases) }
 
 func TestLargeVoteOnEachReport(t *testing.T) { testVoteOnEachReport(t, otherCases) }

@@ -96,9 +96,9 @@ func TestClassLeavesTheBookmarkAlone(t *testing.T) {
 
 func TestClassKeepsItsChapter(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, common(t)+bookmarkedChapter)
+	teacher, classroom := startClass(t, common(t)+bookmarkedChapter)
 	student := newTab(t, scriptOn)
-	openLive(student, room)
+	openLive(student, classroom)
 	teacher.click("#try-oldearly")
 	teacher.wait("#try-oldearly.bad")
 	teacher.click(walkthroughLink)

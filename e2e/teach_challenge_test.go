@@ -123,7 +123,7 @@ func TestPhoneShowsThePremise(t *testing.T) {
 	t.Parallel()
 	const premise = ".task > .dim"
 	const premiseEnd = `document.querySelector(".task > .dim").getBoundingClientRect().bottom`
-	const stageTop = `document.querySelector(".stage").getBoundingClientRect().top`
+	const diagramTop = `document.querySelector(".stage").getBoundingClientRect().top`
 	eachScripting(t, func(t *testing.T, s scripting) {
 		tb := newTab(t, s)
 		tb.size(390, 844)
@@ -132,7 +132,7 @@ func TestPhoneShowsThePremise(t *testing.T) {
 			link := common(t) + "/s/" + id + "/challenge/lesson"
 			tb.open(link)
 			wantInSight(t, tb, premise)
-			want(t, "whether the premise of "+id+" is above the diagram", eval[bool](tb, premiseEnd+" <= "+stageTop), true)
+			want(t, "whether the premise of "+id+" is above the diagram", eval[bool](tb, premiseEnd+" <= "+diagramTop), true)
 			end := eval[float64](tb, premiseEnd)
 			first, _, _ := strings.Cut(task.Solution, ".")
 			tb.open(link + "?e=" + first)
@@ -209,8 +209,8 @@ func TestTaskLeadsToTheNextWalkthrough(t *testing.T) {
 // In a class, the teacher takes everybody to the next walkthrough. A student who is done waits for that.
 func TestTeacherLeadsOnFromTheTask(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/summary")
-	student := joinClass(t, room)
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-17458/walk/summary")
+	student := joinClass(t, classroom)
 	teacher.click("#onward")
 	for _, tb := range []*tab{student, teacher} {
 		tb.wait(".posed")

@@ -12,8 +12,8 @@ import (
 	"interleave/scenarios/hdds17458"
 )
 
-// startLesson serves the walkthrough for tests, and returns its address.
-func startLesson(t *testing.T) string {
+// startWalkthrough serves the walkthrough for tests, and returns its address.
+func startWalkthrough(t *testing.T) string {
 	t.Helper()
 	s := *hdds17458.Scenario()
 	s.Stories = os.DirFS("../web/integration/testdata/lesson")
@@ -24,22 +24,22 @@ func startLesson(t *testing.T) string {
 // and that a reader can replay them.
 func TestPlay(t *testing.T) {
 	t.Parallel()
-	walk := startLesson(t)
+	walkthrough := startWalkthrough(t)
 	tb := newTab(t, scriptOn)
 	tb.motion(true)
-	openLive(tb, walk+"deletes")
+	openLive(tb, walkthrough+"deletes")
 	eval[bool](tb, holdSteps)
 	tb.press(kb.ArrowRight)
 	tb.wait(`[data-plays] #view[data-step="12"]`)
 	says(t, tb, ".tale", "still has the delete marker")
-	want(t, "the first step has an address", tb.location(), walk+"decides?k=12")
+	want(t, "the first step has an address", tb.location(), walkthrough+"decides?k=12")
 	want(t, "whether the question is asked on the way", tb.exists("#ask, .due"), false)
 
 	tb.nextStep()
 	tb.wait(`[data-plays] #view[data-step="13"]`)
 	tb.nextStep()
 	tb.wait(`#view[data-step="14"] #ask`)
-	tb.awaitsAddress(walk + "decides")
+	tb.awaitsAddress(walkthrough + "decides")
 
 	tb.click("#replay")
 	tb.wait(`[data-plays] #view[data-step="11"]`)
@@ -51,7 +51,7 @@ func TestPlay(t *testing.T) {
 	tb.click("[popovertarget=share]")
 	want(t, "whether a step is due while a menu is open", eval[bool](tb, "nextStep()"), false)
 
-	openLive(tb, walk+"deletes")
+	openLive(tb, walkthrough+"deletes")
 	tb.motion(false)
 	tb.press("n")
 	tb.wait(`#view[data-chapter="decides"]`)
@@ -64,9 +64,9 @@ func TestPlay(t *testing.T) {
 func TestMoves(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		walk := startLesson(t)
+		walkthrough := startWalkthrough(t)
 		tb := newTab(t, s)
-		tb.open(walk + "decides?k=13")
+		tb.open(walkthrough + "decides?k=13")
 		settled(tb, s)
 		tb.click("#way-next")
 		tb.click("#choice-5653")
@@ -83,7 +83,7 @@ func TestMoves(t *testing.T) {
 		says(t, tb, ".tale", "Now om2 waits")
 		tb.click("[role=switch]")
 		tb.wait("[data-node=om2] .harm")
-		tb.awaitsAddress(walk + "patch")
+		tb.awaitsAddress(walkthrough + "patch")
 		if s == scriptOn {
 			axe(t, tb)
 		}
@@ -93,10 +93,10 @@ func TestMoves(t *testing.T) {
 // TestTakeOver leaves a chapter for the step page, and comes back with one key.
 func TestTakeOver(t *testing.T) {
 	t.Parallel()
-	walk := startLesson(t)
+	walkthrough := startWalkthrough(t)
 	tb := newTab(t, scriptOn)
-	openLive(tb, walk+"deletes")
-	want(t, "what is shared", tb.attr("#share input", "value"), walk+"deletes?d=af6d")
+	openLive(tb, walkthrough+"deletes")
+	want(t, "what is shared", tb.attr("#share input", "value"), walkthrough+"deletes?d=af6d")
 	tb.click("#look")
 	tb.wait(`#view[data-step="11"]:not([data-chapter])`)
 	tb.press(kb.ArrowRight)
@@ -107,7 +107,7 @@ func TestTakeOver(t *testing.T) {
 	tb.wait(`#view[data-chapter="deletes"]`)
 	tb.click(".progress")
 	tb.click("#chapters li:first-child a")
-	tb.awaitsAddress(walk + "harm")
+	tb.awaitsAddress(walkthrough + "harm")
 }
 
 // TestChaptersInSight checks on two laptops that the fullest chapters show what they point at.

@@ -85,16 +85,16 @@ func TestClass(t *testing.T) {
 	presenter.open(base + "/s/hdds-17458?k=15&p=report")
 	presenter.click(more)
 	presenter.click("#class")
-	room := presenter.location()
+	classroom := presenter.location()
 	presenter.shows("15")
-	follower.open(room)
+	follower.open(classroom)
 	follower.shows("15")
 	presenter.press(kb.ArrowRight)
 	follower.shows("16")
 
 	c.part("a_phone_joins_by_code", func(t *testing.T) {
 		phone.size(390, 844)
-		phone.open(c.line.base + "/open?link=" + strings.ToUpper(path.Base(room))) // as the start page does
+		phone.open(c.line.base + "/open?link=" + strings.ToUpper(path.Base(classroom))) // as the start page does
 		phone.shows("16")
 		presenter.awaits("both are counted", func() bool { return presenter.text("#present-now") == "2 students" })
 	})
@@ -188,9 +188,9 @@ func TestClass(t *testing.T) {
 		presenter.open(base + "/s/hdds-17458/walk/simple-fix")
 		presenter.click(more)
 		presenter.click("#class")
-		room = presenter.location()
-		follower.open(room)
-		phone.open(c.line.base + "/open?link=" + path.Base(room))
+		classroom = presenter.location()
+		follower.open(classroom)
+		phone.open(c.line.base + "/open?link=" + path.Base(classroom))
 		follower.click("#ask li:nth-child(1) .choice")
 		phone.click("#ask li:nth-child(3) .choice")
 		presenter.awaits("the votes", func() bool { return presenter.text("#present-now") == "2 of 2 have voted" })
@@ -218,9 +218,9 @@ func TestClass(t *testing.T) {
 		presenter.open(base + "/s/hdds-17458/challenge/two-answers")
 		presenter.click("[popovertarget=share]")
 		presenter.click("#class")
-		room = presenter.location()
-		follower.open(room)
-		phone.open(c.line.base + "/open?link=" + path.Base(room))
+		classroom = presenter.location()
+		follower.open(classroom)
+		phone.open(c.line.base + "/open?link=" + path.Base(classroom))
 		presenter.awaits("both play", func() bool {
 			return presenter.text("#present-now") == "Everybody is working on their own. 0 of 2 are done."
 		})
@@ -235,6 +235,6 @@ func TestClass(t *testing.T) {
 	})
 	for _, tb := range []*tab{presenter, follower, phone} {
 		axe(t, tb)
-		want(t, "the address of the page", path.Base(tb.location()), path.Base(room))
+		want(t, "the address of the page", path.Base(tb.location()), path.Base(classroom))
 	}
 }

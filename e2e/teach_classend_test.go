@@ -78,13 +78,13 @@ func TestStoredClassIsOfferedUntilItIsGone(t *testing.T) {
 	t.Parallel()
 	base := startViz(t)
 	teacher := newTab(t, scriptOn)
-	room := teachFirstWalkthrough(teacher, base)
+	classroom := teachFirstWalkthrough(teacher, base)
 	teacher.open(base + "/help")
 	store := func(code string) {
 		eval[bool](teacher, `(localStorage.clear(), sessionStorage.setItem("viz.class", `+quote("/room/"+code)+`), true)`)
 	}
-	store(path.Base(room))
-	want(t, "the offer of a stored class", offeredClass(teacher, base), room)
+	store(path.Base(classroom))
+	want(t, "the offer of a stored class", offeredClass(teacher, base), classroom)
 
 	teacher.allowConsole("status of 404")
 	store("aaaaaaaa")
@@ -96,10 +96,10 @@ func TestStoredClassIsOfferedUntilItIsGone(t *testing.T) {
 func TestRestoredListOffersTheClass(t *testing.T) {
 	t.Parallel()
 	teacher := newWindow(t, scriptOn)
-	room := teachFirstWalkthrough(teacher, common(t))
+	classroom := teachFirstWalkthrough(teacher, common(t))
 	teacher.back()
 	teacher.click("#own-class a")
-	teacher.awaitsAddress(room)
+	teacher.awaitsAddress(classroom)
 }
 
 // A second class would leave the students of the first behind without a word.

@@ -15,9 +15,9 @@ import (
 // TestFollowersGetTheOutlook lets a teacher leave the run, so that each step needs a new search.
 func TestFollowersGetTheOutlook(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, at(startSearching(t), "e=a2.a2.a1"))
+	teacher, classroom := startClass(t, at(startSearching(t), "e=a2.a2.a1"))
 	follower := newTab(t, scriptOn)
-	openLive(follower, room)
+	openLive(follower, classroom)
 	for _, step := range []string{"4", "5"} {
 		teacher.click("#on-s2, #on-f2")
 		follower.wait(`#view[data-step="` + step + `"]:not([data-pending])`)

@@ -55,14 +55,14 @@ func TestStudentReturnsToClass(t *testing.T) {
 	student := newTab(t, scriptOn)
 	teacher.open(base + "/teach")
 	teacher.click("#lessons p:nth-child(2) button")
-	room := teacher.location()
+	classroom := teacher.location()
 	const joined = `sessionStorage.getItem("viz.joined")`
 	for _, page := range []string{"/", "/s/hdds-17458?k=15&p=report"} {
 		student.open(base + page)
-		student.open(room)
+		student.open(classroom)
 		student.back()
 		student.click("#rejoin a")
-		student.awaitsAddress(room)
+		student.awaitsAddress(classroom)
 		student.wait("html[data-live] #along")
 		want(t, "whether the class offers itself", student.exists("#rejoin"), false)
 	}
@@ -91,9 +91,9 @@ func TestStudentReturnsToClass(t *testing.T) {
 // TestTeacherEndsTheClass ends a class during a vote, resumes it, and ends it again.
 func TestTeacherEndsTheClass(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/timing")
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-17458/walk/timing")
 	student := newTab(t, scriptOn)
-	openLive(student, room)
+	openLive(student, classroom)
 	student.click("#mark-oldearly")
 	awaitText(teacher, "#present-now", "1 of 1")
 	endClass := func() {
@@ -133,11 +133,11 @@ func TestClassStaysTogether(t *testing.T) {
 	goTo := c.goToChapter
 	teacher.open(base + "/teach")
 	teacher.click("#lessons p:nth-child(2) button")
-	room := teacher.location()
+	classroom := teacher.location()
 	teacher.back()
 	teacher.click("#own-class a")
-	teacher.awaitsAddress(room)
-	follower.open(room)
+	teacher.awaitsAddress(classroom)
+	follower.open(classroom)
 	phone.size(390, 844)
 	phone.open(base + "/open?link=" + strings.ReplaceAll(strings.ToUpper(teacher.text("[popovertarget=invite] code")), " ", "+"))
 	everybody(`#view[data-chapter="is-back"]`)
@@ -202,7 +202,7 @@ func TestClassStaysTogether(t *testing.T) {
 	})
 	c.goOnToOwnNotes(base)
 	for _, tb := range []*tab{teacher, follower, phone} {
-		want(t, "the address of the page", path.Base(tb.location()), path.Base(room))
+		want(t, "the address of the page", path.Base(tb.location()), path.Base(classroom))
 	}
 }
 
@@ -220,7 +220,7 @@ func (c *class) awaitVotes(selector, all string) {
 // TestClassVotesOnOrder has a class vote on which of two orders fails, twice.
 func TestClassVotesOnOrder(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, common(t)+"/s/etcd-13766/walk/log")
+	teacher, classroom := startClass(t, common(t)+"/s/etcd-13766/walk/log")
 	c := &class{t: t, presenter: teacher, follower: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
 	follower := c.follower
 	phone := c.phone
@@ -228,8 +228,8 @@ func TestClassVotesOnOrder(t *testing.T) {
 	goTo := c.goToChapter
 	votes := c.awaitVotes
 	phone.size(390, 844)
-	openLive(follower, room)
-	openLive(phone, room)
+	openLive(follower, classroom)
+	openLive(phone, classroom)
 	c.part("followers_vote_on_the_order", func(t *testing.T) {
 		goTo("ahead")
 		follower.click("#rival")
@@ -324,9 +324,9 @@ func eachScreen(t *testing.T, tb *tab, id string, check func()) {
 	}
 }
 
-// TestLessonOnAPhone checks that columns and replicas keep their order, that Back and Next do not cover
+// TestWalkthroughOnAPhone checks that columns and replicas keep their order, that Back and Next do not cover
 // an outlined place or the pointer to it, and that an answered question stays in sight.
-func TestLessonOnAPhone(t *testing.T) {
+func TestWalkthroughOnAPhone(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
 	tb.size(390, 664)

@@ -11,8 +11,8 @@ import (
 // Escape leaves Present only when it has nothing else to close or to stop. The teacher can then end the class.
 func TestEscapeLeavesPresent(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, at(common(t), "k=3&p=report"))
-	student := joinClass(t, room)
+	teacher, classroom := startClass(t, at(common(t), "k=3&p=report"))
+	student := joinClass(t, classroom)
 	teacher.motion(true)
 	eval[bool](teacher, holdSteps)
 	teacher.press("f")

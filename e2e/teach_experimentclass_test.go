@@ -7,10 +7,10 @@ import (
 	"testing"
 )
 
-func joinClass(t *testing.T, room string) *tab {
+func joinClass(t *testing.T, classroom string) *tab {
 	t.Helper()
 	student := newTab(t, scriptOn)
-	openLive(student, room)
+	openLive(student, classroom)
 	return student
 }
 
@@ -29,10 +29,10 @@ func TestClassAfterARehearsal(t *testing.T) {
 	teacher.click(more)
 	teacher.click("#class")
 	teacher.wait("html[data-live][data-presents] " + emptyGrid)
-	room := teacher.location()
-	openLive(ahead, room)
+	classroom := teacher.location()
+	openLive(ahead, classroom)
 	ahead.wait(emptyGrid)
-	doubter := joinClass(t, room)
+	doubter := joinClass(t, classroom)
 
 	ahead.click("#mark-oldearly")
 	ahead.click("#mark-oldflushed")
@@ -48,7 +48,7 @@ func TestClassAfterARehearsal(t *testing.T) {
 	teacher.wait("#try-oldevicted.ok")
 	teacher.wait("#mark-none .votes")
 	want(t, "the split", strings.Join(teacher.texts(".predict .votes"), ", "), "1 of 2, 1 of 2, 0 of 2, 1 of 2")
-	late := joinClass(t, room)
+	late := joinClass(t, classroom)
 	teacher.reload()
 	teacher.wait("html[data-live] #mark-none .votes")
 	doubter.reload()
@@ -75,8 +75,8 @@ func TestClassAfterARehearsal(t *testing.T) {
 // can try the cell again.
 func TestCellOfAStudentVotes(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/fixes")
-	student := joinClass(t, room)
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-17458/walk/fixes")
+	student := joinClass(t, classroom)
 	student.size(390, 844)
 	const controls = `[...document.querySelectorAll("#mark-trustearly, #try-trustearly")]
 		.filter((control) => control.checkVisibility()).map((control) => control.id).join(" ")`
@@ -93,8 +93,8 @@ func TestCellOfAStudentVotes(t *testing.T) {
 // TestNotesCountTheMarks opens the speaker's notes after a student has voted.
 func TestNotesCountTheMarks(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/timing")
-	student := joinClass(t, room)
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-17458/walk/timing")
+	student := joinClass(t, classroom)
 	student.click("#mark-oldearly")
 	student.click("#mark-oldevicted")
 	student.wait("#mark-oldevicted[data-marked]")
@@ -106,9 +106,9 @@ func TestNotesCountTheMarks(t *testing.T) {
 // TestVoteOnOneCell begins a class at a link of release 0.12, which asks whether one cell fails.
 func TestVoteOnOneCell(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/fixes?guess=waitearly")
-	wrong := joinClass(t, room)
-	right := joinClass(t, room)
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-17458/walk/fixes?guess=waitearly")
+	wrong := joinClass(t, classroom)
+	right := joinClass(t, classroom)
 	want(t, "whether the page has marks too", wrong.exists(".predict"), false)
 	wrong.click("#choice-a")
 	right.click("#choice-b")

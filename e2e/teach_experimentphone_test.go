@@ -123,10 +123,10 @@ func experimentLinks(t *testing.T) (links []string) {
 // A student has no bar with Back and Next, so the pointer takes its place. It leads to the vote, and then leaves.
 func TestStudentVotesOnAPhone(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, common(t)+"/s/hdds-16810/walk/asks-first")
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-16810/walk/asks-first")
 	student := newTab(t, scriptOn)
 	student.size(390, 844)
-	openLive(student, room)
+	openLive(student, classroom)
 	awaitText(student, "#offscreen", "Predict")
 	wantInSight(t, student, ".stage .front")
 	student.click("#offscreen")

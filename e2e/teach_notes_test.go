@@ -236,11 +236,11 @@ func TestNoDraftIsLost(t *testing.T) {
 func TestEditorStaysWithItsReport(t *testing.T) {
 	t.Parallel()
 	own := at(common(t), "k=3&p=report")
-	_, room := startClass(t, own)
+	_, classroom := startClass(t, own)
 	tb := newTab(t, scriptOn)
 	openLive(tb, own)
 	openEditor(tb)
-	for _, address := range []string{common(t) + "/s/hdds-13086", room, own} {
+	for _, address := range []string{common(t) + "/s/hdds-13086", classroom, own} {
 		openLive(tb, address)
 		want(t, "whether the editor is open at "+address, tb.exists("#my-notes:not([hidden])"), address == own)
 	}
@@ -254,8 +254,8 @@ func TestBackToTheNote(t *testing.T) {
 	openLive(tb, common(t)+sharedLink(t, "Theirs"))
 	tb.click("#turn-next")
 	awaitText(tb, "#leap", "Back to step 1, then a different interleaving.")
-	const isStageInSight = `document.querySelector(".stage").getBoundingClientRect().bottom < innerHeight`
-	want(t, "whether a long note leaves the stage in sight", eval[bool](tb, isStageInSight), true)
+	const isDiagramInSight = `document.querySelector(".stage").getBoundingClientRect().bottom < innerHeight`
+	want(t, "whether a long note leaves the stage in sight", eval[bool](tb, isDiagramInSight), true)
 	tb.click("#look")
 	tb.click("#go-back")
 	tb.shows("2")

@@ -25,9 +25,9 @@ func TestChosenWordsMarkCells(t *testing.T) {
 func TestClassReturnsFromStrips(t *testing.T) {
 	t.Parallel()
 	const chapter = "/s/hdds-17458/walk/summary"
-	teacher, room := startClass(t, common(t)+chapter)
+	teacher, classroom := startClass(t, common(t)+chapter)
 	student := newTab(t, scriptOn)
-	openLive(student, room)
+	openLive(student, classroom)
 	teacher.click("#look")
 	teacher.click("#move-event")
 	teacher.click(`[data-moment]:not([aria-current])`)

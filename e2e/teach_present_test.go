@@ -46,7 +46,7 @@ func testPresentedDiagramsAreLegible(t *testing.T, p portion) {
 		if size := eval[float64](tb, smallest); size < 15.95 {
 			t.Errorf("%s has text of %.1f px, want 16", tb.location(), size)
 		}
-		want(t, "the faults of "+tb.location(), eval[string](tb, stageFaults), "")
+		want(t, "the faults of "+tb.location(), eval[string](tb, diagramFaults), "")
 		wantInSight(t, tb, ".mid .stage")
 		if tb.exists(".telling > .pseudocode") {
 			tb.press(kb.PageDown) // to its second slide
@@ -109,13 +109,13 @@ func TestPresentedSummary(t *testing.T) {
 func TestPageUpRetracesTheSlides(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
-	lesson := common(t) + "/s/etcd-13766/walk/"
-	openLive(tb, lesson+"summary")
+	walkthrough := common(t) + "/s/etcd-13766/walk/"
+	openLive(tb, walkthrough+"summary")
 	tb.press("f")
 	for _, chapter := range []string{"locked?answer=shown", "locked"} {
 		for _, slide := range []string{"second", "first"} {
 			tb.press(kb.PageUp)
-			tb.awaitsAddress(lesson + chapter)
+			tb.awaitsAddress(walkthrough + chapter)
 			tb.wait("html[data-slide=" + slide + "]")
 		}
 	}

@@ -42,7 +42,7 @@ func testReadings(t *testing.T, p portion) {
 }
 
 // read reads one walkthrough.
-func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scenario) (*walkthrough.Walk, error)) {
+func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scenario) (*walkthrough.Walkthrough, error)) {
 	w, err := open(s)
 	if err != nil {
 		t.Fatal(err)

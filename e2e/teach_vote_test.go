@@ -36,11 +36,11 @@ func (c *class) openVote() {
 // TestVoteGivesNothingAway holds a vote one step before the harm, to which the teacher goes while it is open.
 func TestVoteGivesNothingAway(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, at(common(t), "k=14&p=report"))
+	teacher, classroom := startClass(t, at(common(t), "k=14&p=report"))
 	c := &class{t: t, presenter: teacher, follower: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
 	c.phone.size(390, 844)
-	openLive(c.follower, room)
-	openLive(c.phone, room)
+	openLive(c.follower, classroom)
+	openLive(c.phone, classroom)
 	wantHints := func(areShown bool) {
 		t.Helper()
 		for _, tb := range []*tab{teacher, c.follower, c.phone} {
@@ -53,8 +53,8 @@ func TestVoteGivesNothingAway(t *testing.T) {
 			}
 		}
 	}
-	const stageTop = `document.querySelector(".stage").getBoundingClientRect().top`
-	top := eval[float64](teacher, stageTop)
+	const diagramTop = `document.querySelector(".stage").getBoundingClientRect().top`
+	top := eval[float64](teacher, diagramTop)
 	wantHints(true)
 	c.follower.click("#on-a2")
 	says(t, c.follower, "#along", "No vote is open")
@@ -75,7 +75,7 @@ func TestVoteGivesNothingAway(t *testing.T) {
 	says(t, c.follower, "#why", "om1 evicts the delete marker")
 	want(t, "whether the phone folds places away", c.phone.exists(".stage .unfold:not(:checked)"), false)
 	want(t, "whether a count is shown", teacher.exists(".votes"), false)
-	want(t, "the top of the stage", eval[float64](teacher, stageTop), top)
+	want(t, "the top of the stage", eval[float64](teacher, diagramTop), top)
 	teacher.screenshot("vote-open")
 	c.phone.screenshot("vote-phone")
 
@@ -93,9 +93,9 @@ func TestVoteGivesNothingAway(t *testing.T) {
 // TestClassSharesFutureAndCaptions starts at a step from which the shortest counterexample is not the report's.
 func TestClassSharesFutureAndCaptions(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, at(common(t), "k=7&p=report"))
+	teacher, classroom := startClass(t, at(common(t), "k=7&p=report"))
 	student := newTab(t, scriptOn)
-	openLive(student, room)
+	openLive(student, classroom)
 	want(t, "the student's next event", student.text("#upcoming"), teacher.text("#upcoming"))
 
 	teacher.motion(true)
@@ -116,9 +116,9 @@ func TestClassSharesFutureAndCaptions(t *testing.T) {
 // TestClassFollowsAMovedEvent holds a vote on the run that results from a move along the strips.
 func TestClassFollowsAMovedEvent(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, at(common(t), "k=15&p=report"))
+	teacher, classroom := startClass(t, at(common(t), "k=15&p=report"))
 	student := newTab(t, scriptOn)
-	openLive(student, room)
+	openLive(student, classroom)
 	teacher.click("#move-event")
 	teacher.click(`[data-moment][href$="i=22"]`)
 	teacher.wait(`html[data-at$="i=22"]`)
@@ -142,9 +142,9 @@ func TestClassFollowsAMovedEvent(t *testing.T) {
 // The labels and boxes of Run would answer a chapter's question, so while that is open, Run opens as a vote.
 func TestRunOfAnOpenQuestionIsAVote(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/fixes")
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-17458/walk/fixes")
 	student := newTab(t, scriptOn)
-	openLive(student, room)
+	openLive(student, classroom)
 	for _, link := range []string{"#look", ".sections > :first-child"} {
 		teacher.click(link)
 		for _, tb := range []*tab{teacher, student} {

@@ -18,8 +18,8 @@ import (
 // newClass begins a class at an address, with one student on a laptop and one on a phone.
 func newClass(t *testing.T, address string) *class {
 	t.Helper()
-	teacher, room := startClass(t, address)
-	c := &class{t: t, presenter: teacher, follower: joinClass(t, room), phone: joinClass(t, room)}
+	teacher, classroom := startClass(t, address)
+	c := &class{t: t, presenter: teacher, follower: joinClass(t, classroom), phone: joinClass(t, classroom)}
 	c.phone.size(390, 844)
 	return c
 }
@@ -272,12 +272,12 @@ func TestStoredVoteCanBeRevealed(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			room := base + "/room/" + c.code
+			classroom := base + "/room/" + c.code
 			teacher := newTab(t, scriptOn)
 			teacher.open(base + "/help")
 			eval[string](teacher, "document.cookie = "+quote("presenter="+c.secret+"; path=/room/"+c.code))
-			openLive(teacher, room)
-			student := joinClass(t, room)
+			openLive(teacher, classroom)
+			student := joinClass(t, classroom)
 			says(t, student, "#verdict", c.asks)
 			castVote(student, c.vote)
 			awaitText(teacher, "#present-now", "1 of 1 has voted")

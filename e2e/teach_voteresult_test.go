@@ -25,10 +25,10 @@ const isResultCut = `(box => box.scrollHeight > box.clientHeight)(document.query
 // The vote at step 13 has none. The second student has the phone.
 func TestRevealedVoteStatesItsResult(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, at(common(t), "k=14&p=report"))
-	c := &class{t: t, presenter: teacher, follower: joinClass(t, room), phone: joinClass(t, room)}
+	teacher, classroom := startClass(t, at(common(t), "k=14&p=report"))
+	c := &class{t: t, presenter: teacher, follower: joinClass(t, classroom), phone: joinClass(t, classroom)}
 	c.phone.size(390, 844)
-	students := []*tab{c.follower, c.phone, joinClass(t, room)}
+	students := []*tab{c.follower, c.phone, joinClass(t, classroom)}
 	const answer = "The answer is “om2 applies entry 4"
 	const caption = "om2 mistakes its delete marker"
 	for _, round := range []struct {
@@ -153,9 +153,9 @@ func TestRevealedVoteStatesItsResult(t *testing.T) {
 // The answer to a chapter's question tells the students what most of the class chose, and shows the teacher all counts.
 func TestAnsweredQuestionStatesItsResult(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/simple-fix")
-	voter := joinClass(t, room)
-	silent := joinClass(t, room)
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-17458/walk/simple-fix")
+	voter := joinClass(t, classroom)
+	silent := joinClass(t, classroom)
 	choice := voter.text("#ask li:nth-child(1) .choice > span")
 	voter.click("#ask li:nth-child(1) .choice")
 	awaitText(teacher, "#present-now", "1 of 2 have voted")

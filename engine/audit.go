@@ -24,13 +24,13 @@ func Audit(space Space) *Panic {
 // the properties. The audit checks that the model still gives the same result.
 type observation struct {
 	state   int
-	step    int    // the event's position in space.steps, or rulesStep
-	result  uint64 // the hash of the successor; for rulesStep, the stateSummary
+	step    int    // the event's position in space.steps, or propertiesStep
+	result  uint64 // the hash of the successor; for propertiesStep, the stateSummary
 	isFirst bool   // the worker had not seen this event happen before
 }
 
-// rulesStep is the step of an observation that is about the properties and not about an event.
-const rulesStep = -1
+// propertiesStep is the step of an observation that is about the properties and not about an event.
+const propertiesStep = -1
 
 // auditRetries is how often the audit repeats the first occurrence of an event. One try is too few:
 // an effect that ranges over a small map has the same result seven times out of eight.
@@ -84,7 +84,7 @@ func (a *auditor[S]) checkState(seen []observation) *Panic {
 	n := seen[0].state
 	a.state = *a.space.found.At(n)
 	for _, o := range seen {
-		if o.step != rulesStep {
+		if o.step != propertiesStep {
 			if how := a.repeatEvent(o); how != "" {
 				return a.space.impureEventPanic(n, o.step, how)
 			}

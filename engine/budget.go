@@ -27,7 +27,7 @@ func (s *Scenario) Refusals(m Machine, state State) map[int]Budget {
 }
 
 // refusals compares the templates of reasons, so it builds no text.
-func (c *compiled[S]) refusals(state State, budgets []Budget) map[int]Budget {
+func (c *compiled[S]) refusals(state State, bounds []Budget) map[int]Budget {
 	s := state.(S)
 	all := map[int]Budget{}
 	for event := range c.events {
@@ -36,8 +36,8 @@ func (c *compiled[S]) refusals(state State, budgets []Budget) map[int]Budget {
 		}
 		step := &c.steps[event]
 		template := step.action.Unless(&s, step.at).Text
-		if i := slices.IndexFunc(budgets, func(b Budget) bool { return b.Refusal == template }); i >= 0 && template != "" {
-			all[event] = budgets[i]
+		if i := slices.IndexFunc(bounds, func(b Budget) bool { return b.Refusal == template }); i >= 0 && template != "" {
+			all[event] = bounds[i]
 		}
 	}
 	return all

@@ -41,8 +41,8 @@ type Claim struct {
 	Ask string
 	// Expected has the lines that Ask must print, separated by "; ".
 	Expected string
-	// Counter is another run, after which Ask must print something else.
-	Counter string
+	// Control is another run, after which Ask must print something else.
+	Control string
 }
 
 // Labels returns the kinds of evidence that a claim can have, from the strongest, [LabelRun], down.
@@ -57,7 +57,7 @@ var moveCommands = map[string]bool{"setup": true, "preset": true, "run": true, "
 // Look runs the story commands in text, such as "preset report at 15; show om1/answer/4", from the
 // start of the default setup. It returns where the run then stands, with the output of only those
 // commands that inspect a state. [Scenario.Play] lists the commands.
-func (s *Scenario) Look(text string) (Scene, error) {
+func (s *Scenario) Look(text string) (StoryPosition, error) {
 	var r storyRunner
 	r.startRun(s, s.Default(), nil)
 	var seen []string
@@ -65,11 +65,11 @@ func (s *Scenario) Look(text string) (Scene, error) {
 		name, args, _ := strings.Cut(strings.TrimSpace(call), " ")
 		command, known := storyCommands[name]
 		if !known {
-			return Scene{}, fmt.Errorf("there is no command %s: %s", Quote(name), describeStoryCommands())
+			return StoryPosition{}, fmt.Errorf("there is no command %s: %s", Quote(name), describeStoryCommands())
 		}
 		lines, err := command(&r, strings.Fields(args))
 		if err != nil {
-			return Scene{}, fmt.Errorf("%s: %w", strings.TrimSpace(call), err)
+			return StoryPosition{}, fmt.Errorf("%s: %w", strings.TrimSpace(call), err)
 		}
 		if !moveCommands[name] {
 			seen = append(seen, lines...)

@@ -60,7 +60,7 @@ type claimParser struct {
 }
 
 // claimLines holds the commands of a claim and its expected answer.
-type claimLines struct{ run, ask, expected, counter []string }
+type claimLines struct{ run, ask, expected, control []string }
 
 func (p *claimParser) errorAt(line int, format string, args ...any) error {
 	return fmt.Errorf("%s:%d: %s", p.name, line, fmt.Sprintf(format, args...))
@@ -84,7 +84,7 @@ func (p *claimParser) parseLine(line string) error {
 		return p.errorAt(p.line, `a claim begins with "## ", its id and its label`)
 	case mark == ">" || mark == "?" || mark == "!":
 		return p.parseCommand(mark, rest)
-	case len(p.commands.ask) > 0 && p.commands.counter == nil:
+	case len(p.commands.ask) > 0 && p.commands.control == nil:
 		p.commands.expected = append(p.commands.expected, line)
 	case len(p.commands.run) > 0:
 		return p.errorAt(p.line, `an answer stands behind "? " and a question, and before "! " and the counter`)
@@ -118,10 +118,10 @@ func (p *claimParser) parseCommand(mark, rest string) error {
 	r := &p.commands
 	// A command is late if a part that must follow it has already begun.
 	isRunAfterQuestion := mark == ">" && r.ask != nil
-	isLate := r.counter != nil || r.expected != nil || isRunAfterQuestion
+	isLate := r.control != nil || r.expected != nil || isRunAfterQuestion
 	switch {
 	case mark == "!" && r.expected != nil:
-		r.counter = append(r.counter, rest)
+		r.control = append(r.control, rest)
 	case isLate || mark == "!":
 		return p.errorAt(p.line, `the run (">") comes before the questions ("?"), then comes the answer, and the counter ("!") is last`)
 	case mark == ">":
@@ -214,9 +214,9 @@ func (p *claimParser) endClaim() error {
 	c.Run = strings.Join(r.run, "; ")
 	c.Ask = strings.Join(r.ask, "; ")
 	c.Expected = strings.Join(r.expected, "; ")
-	c.Counter = strings.Join(r.counter, "; ")
-	whole := r.run != nil && r.ask != nil && r.expected != nil && r.counter != nil
-	asksSomething := r.ask != nil || r.expected != nil || r.counter != nil
+	c.Control = strings.Join(r.control, "; ")
+	whole := r.run != nil && r.ask != nil && r.expected != nil && r.control != nil
+	asksSomething := r.ask != nil || r.expected != nil || r.control != nil
 	switch {
 	case c.Text == "" || c.How == "":
 		return p.errorAt(p.firstLine, "claim %s needs two paragraphs: what is claimed, and how it is shown", c.ID)
@@ -224,7 +224,7 @@ func (p *claimParser) endClaim() error {
 		return p.errorAt(p.firstLine, "claim %s is context: it asks nothing", c.ID)
 	case !c.Context() && !whole:
 		return p.errorAt(p.firstLine, `claim %s needs a run (">"), a question ("?"), its answer and a counter ("!")`, c.ID)
-	case !c.Context() && c.Run == c.Counter:
+	case !c.Context() && c.Run == c.Control:
 		return p.errorAt(p.firstLine, "the counter of claim %s is its own run", c.ID)
 	}
 	return nil
@@ -254,7 +254,7 @@ func PrintClaims(claims []Claim) string {
 			b.WriteString("\n" + formatMarkedLines("> ", c.Run))
 		}
 		if !c.Context() {
-			b.WriteString(formatMarkedLines("? ", c.Ask) + formatMarkedLines("", c.Expected) + formatMarkedLines("! ", c.Counter))
+			b.WriteString(formatMarkedLines("? ", c.Ask) + formatMarkedLines("", c.Expected) + formatMarkedLines("! ", c.Control))
 		}
 	}
 	return b.String()

@@ -43,7 +43,7 @@ func TestParseClaims(t *testing.T) {
 		Text: "What is claimed, in a sentence that is so long that it does not stand on a single line of a hundred characters.",
 		How:  "How it is shown.", Why: "by construction.",
 		Run: "setup shipped; run a1", Ask: "show om1/answer/1; can a2",
-		Expected: "om1/answer/1 = OK; a2 can happen: om2 applies entry 1", Counter: "setup patched",
+		Expected: "om1/answer/1 = OK; a2 can happen: om2 applies entry 1", Control: "setup patched",
 	}, {
 		ID: "1-02", Label: engine.LabelContext, Heading: "Context",
 		Text: "What no model can show.", How: "Why not.", Run: "preset report",
@@ -105,7 +105,7 @@ func TestParseClaimsErrors(t *testing.T) {
 // Ready rejects a scenario whose claims cannot be parsed.
 func TestReadyReadsClaims(t *testing.T) {
 	s := *lifts()
-	s.Ledger = "## 1"
+	s.ClaimsText = "## 1"
 	const want = `claims of lifts: claims.txt:1: there is no label "": run, read, argued, model or context`
 	if _, err := s.Ready(); err == nil || err.Error() != want {
 		t.Errorf("Ready with a claim that has no label: the error is %v, want %s", err, want)

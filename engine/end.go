@@ -50,7 +50,7 @@ func (t Trace) Ended() Trace {
 	verdicts := slices.Clone(t.Steps[t.Len()].Verdicts)
 	var finish Finish
 	var first, last int
-	broken := false
+	violated := false
 	for i, v := range verdicts {
 		if v.Kind != KindEventually || v.Outcome == Broken || v.Reason == "" {
 			continue
@@ -74,9 +74,9 @@ func (t Trace) Ended() Trace {
 		}
 		verdicts[i].Outcome = Broken
 		verdicts[i].Reason = reason
-		broken = true
+		violated = true
 	}
-	if broken {
+	if violated {
 		t.Steps = slices.Clone(t.Steps)
 		t.Steps[t.Len()].Verdicts = verdicts
 	}

@@ -142,7 +142,7 @@ func (w *worker[S]) expandState(n int) {
 		panic(stateWritten{})
 	}
 	if sampled {
-		w.space.recordForAudit(observation{state: n, step: rulesStep, result: uint64(summary)})
+		w.space.recordForAudit(observation{state: n, step: propertiesStep, result: uint64(summary)})
 	}
 	w.summaries = append(w.summaries, summary)
 	if summary.eventCount() == 0 {

@@ -57,7 +57,7 @@ func (c *compiled[S]) sameSearch(m Machine) bool {
 	sameEvent := func(a, b EventInfo) bool {
 		return a.Event == b.Event && a.Fair == b.Fair && (a.Absent == "") == (b.Absent == "")
 	}
-	sameRule := func(a, b Property[S]) bool {
+	sameProperty := func(a, b Property[S]) bool {
 		sameWords := a.Name == b.Name && a.Title == b.Title
 		sameKind := a.Kind == b.Kind && a.Again == b.Again
 		sameScope := a.Unpromised == b.Unpromised && a.Inapplicable == b.Inapplicable
@@ -72,5 +72,5 @@ func (c *compiled[S]) sameSearch(m Machine) bool {
 	if !reflect.DeepEqual(x.Parameters, y.Parameters) || !reflect.DeepEqual(x.Names, y.Names) {
 		return false
 	}
-	return slices.EqualFunc(c.events, other.events, sameEvent) && slices.EqualFunc(x.Properties, y.Properties, sameRule)
+	return slices.EqualFunc(c.events, other.events, sameEvent) && slices.EqualFunc(x.Properties, y.Properties, sameProperty)
 }

@@ -20,7 +20,7 @@ func (o Origin) CanBranch() bool { return o == OriginModel || o == OriginGraph }
 // A Finding holds a model checker's verdict on the counterexample that was opened with a state
 // graph. The counterexample is the scenario's Run, in the first version of the graph.
 type Finding struct {
-	Rule   string // the title of the rule, such as the name of an invariant
+	Title  string // the title of the rule, such as the name of an invariant
 	Reason string // the checker's verdict, without a full stop
 
 	// Property names the reachability property that is met in the violating state. It is empty if

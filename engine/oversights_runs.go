@@ -11,7 +11,7 @@ import (
 // A runInspector finds the oversights that only a run shows. It keeps only the first oversight about each
 // subject.
 type runInspector struct {
-	rules      []string // the names of the scenario's properties
+	properties []string // the names of the scenario's properties
 	components []string // the keys of its components
 	subjects   []string // what the messages so far are about
 	found      []string // the messages, one for each subject
@@ -20,7 +20,7 @@ type runInspector struct {
 // runOversights inspects each preset and a run of each machine. It ignores a panic of the model's
 // rules, because a search reports that.
 func (s *Scenario) runOversights(machines []Machine) []string {
-	in := runInspector{rules: s.propertyNames()}
+	in := runInspector{properties: s.propertyNames()}
 	for _, c := range s.Components {
 		in.components = append(in.components, c.Key)
 	}
@@ -34,7 +34,7 @@ func (s *Scenario) runOversights(machines []Machine) []string {
 	if s.Ending != nil {
 		_ = Contain(func() { // package analysis reports a panic
 			for _, r := range s.Ending(s.Default()).Rules {
-				in.checkName("Ending.Rules", "property", r.Name, in.rules)
+				in.checkName("Ending.Rules", "property", r.Name, in.properties)
 			}
 		})
 	}
@@ -187,7 +187,7 @@ func (in *runInspector) inspectCells(view View, verdicts []Verdict) {
 }
 
 func (in *runInspector) inspectScene(run Trace, n int) {
-	drawing, ok := run.drawScene(n, func(rule string) { in.checkName("The diagram", "property", rule, in.rules) })
+	drawing, ok := run.drawScene(n, func(property string) { in.checkName("The diagram", "property", property, in.properties) })
 	hasData := func(node scene.Node) bool {
 		return slices.ContainsFunc(node.Places, func(p scene.Place) bool { return p.Data != nil })
 	}

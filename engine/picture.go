@@ -37,7 +37,7 @@ func (s *Scenario) Pictured(t Trace, n int) []Held {
 		if h.Says != nil {
 			what = h.Says(c.Value)
 		}
-		all = append(all, Held{Who: h.Who, What: what, Wrong: h.isBlamedByRule(t.Steps[n].Verdicts)})
+		all = append(all, Held{Who: h.Who, What: what, Wrong: h.isBlamedByProperty(t.Steps[n].Verdicts)})
 	}
 	return all
 }
@@ -53,9 +53,9 @@ func (h Holding) findCell(v View) (Cell, bool) {
 	return Cell{}, false
 }
 
-// isBlamedByRule reports whether the property h.Rule is violated in verdicts, and the violation concerns this
+// isBlamedByProperty reports whether the property h.Rule is violated in verdicts, and the violation concerns this
 // box. It does if it names a cell of the component that h.Cell begins with, or names no cell at all.
-func (h Holding) isBlamedByRule(verdicts []Verdict) bool {
+func (h Holding) isBlamedByProperty(verdicts []Verdict) bool {
 	component, _, _ := strings.Cut(h.Cell, "/")
 	return slices.ContainsFunc(verdicts, func(v Verdict) bool {
 		return v.Property == h.Rule && v.Outcome == Broken &&

@@ -67,21 +67,21 @@ const (
 
 // Verdict is the outcome of one property at one step.
 type Verdict struct {
-	Property   string
-	Title      string
-	Kind       Kind
-	Again      bool // an eventually-property must hold again and again
-	Outcome    Outcome
-	Reason     string   // what is wrong, in words; empty if the property holds or was reached
-	Never      string   // for a failing eventually-property, what never happens if the run is over
-	Cells      []string // keys of the cells that show what is wrong; empty if it holds
-	Unpromised bool     // see Property.Unpromised
+	Property string
+	Title    string
+	Kind     Kind
+	Again    bool // an eventually-property must hold again and again
+	Outcome  Outcome
+	Reason   string   // what is wrong, in words; empty if the property holds or was reached
+	Never    string   // for a failing eventually-property, what never happens if the run is over
+	Cells    []string // keys of the cells that show what is wrong; empty if it holds
+	Optional bool     // see Property.Unpromised
 
 	Inapplicable string // why it cannot fail in this setup; Title then says so too
 }
 
 // Defect reports whether the property is broken although the system promises it in this setup.
-func (v Verdict) Defect() bool { return v.Outcome == Broken && !v.Unpromised }
+func (v Verdict) Defect() bool { return v.Outcome == Broken && !v.Optional }
 
 func (p Property[S]) evaluate(s *S, names Names) Verdict {
 	v := Verdict{
@@ -89,7 +89,7 @@ func (p Property[S]) evaluate(s *S, names Names) Verdict {
 		Title:        p.Title,
 		Kind:         p.Kind,
 		Again:        p.Again,
-		Unpromised:   p.Unpromised,
+		Optional:     p.Unpromised,
 		Inapplicable: p.Inapplicable,
 	}
 	if p.Inapplicable != "" {

@@ -48,7 +48,7 @@ func (s Scenario) Ready() (*Scenario, error) {
 		s.Switches = withTitles(s.Switches)
 		s.Settings = withTitles(s.Settings)
 	}
-	if err := errors.Join(s.checkRequiredFields(), s.prepare(), s.parseLedger()); err != nil {
+	if err := errors.Join(s.checkRequiredFields(), s.prepare(), s.parseClaims()); err != nil {
 		return nil, err
 	}
 	s.ready.draftDefaults = defaults
@@ -180,11 +180,11 @@ func (s *Scenario) parseSetups() error {
 	return errors.Join(errs...)
 }
 
-func (s *Scenario) parseLedger() (err error) {
-	if s.Ledger == "" {
+func (s *Scenario) parseClaims() (err error) {
+	if s.ClaimsText == "" {
 		return nil
 	}
-	if s.Claims, err = ParseClaims("claims.txt", s.Ledger); err != nil {
+	if s.Claims, err = ParseClaims("claims.txt", s.ClaimsText); err != nil {
 		return fmt.Errorf("claims of %s: %w", s.ID, err)
 	}
 	return nil

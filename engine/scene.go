@@ -21,7 +21,7 @@ func (c *compiled[S]) Scene(state State, context scene.Context) (scene.Scene, bo
 func (t Trace) Scene(n int) (scene.Scene, bool) { return t.drawScene(n, nil) }
 
 // drawScene is Scene with a function for [scene.Context.Asked].
-func (t Trace) drawScene(n int, asked func(rule string)) (scene.Scene, bool) {
+func (t Trace) drawScene(n int, asked func(property string)) (scene.Scene, bool) {
 	drawer, ok := t.Machine.(Drawer)
 	if !ok {
 		return scene.Scene{}, false

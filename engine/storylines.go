@@ -33,7 +33,7 @@ func (t Trace) stepLines(n int) []string {
 		return append(lines, "   did not happen: "+step.Reason)
 	}
 	for _, r := range t.Turned(n) {
-		if r.Unpromised {
+		if r.Optional {
 			r.Sign = "✕" // stories treat promised and unpromised rules alike
 		}
 		lines = append(lines, "   "+r.String())
@@ -43,10 +43,10 @@ func (t Trace) stepLines(n int) []string {
 
 // Turned describes a rule whose result a step has changed.
 type Turned struct {
-	Sign       string // "✕": violated; "○": violated, not required; "✓": holds again or is reached; "·": reached, not required
-	Property   string
-	Says       string // the text that follows Property, with its separator
-	Unpromised bool
+	Sign     string // "✕": violated; "○": violated, not required; "✓": holds again or is reached; "·": reached, not required
+	Property string
+	Says     string // the text that follows Property, with its separator
+	Optional bool
 }
 
 func (t Turned) String() string { return t.Sign + " " + t.Property + t.Says }
@@ -68,11 +68,11 @@ func (t Trace) Turned(n int) []Turned {
 		case v.Outcome == Broken:
 			r.Sign = "✕"
 			r.Says = ": " + v.Reason
-			r.Unpromised = v.Unpromised
-			if v.Unpromised {
+			r.Optional = v.Optional
+			if v.Optional {
 				r.Sign = "○"
 			}
-		case v.Outcome == Reached && v.Unpromised: // a mere landmark, such as the dead end of a graph
+		case v.Outcome == Reached && v.Optional: // a mere landmark, such as the dead end of a graph
 			r.Sign = "·"
 			r.Says = " reached"
 		case v.Outcome == Reached:

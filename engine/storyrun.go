@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// Scene is the position of a story's run after a command, with the command's output.
-type Scene struct {
+// StoryPosition is the position of a story's run after a command, with the command's output.
+type StoryPosition struct {
 	Setup    Setup
 	Preset   string   // the preset that the run began with, or ""
 	Schedule Schedule // all events of the run, including those after Step
@@ -35,10 +35,10 @@ type Scene struct {
 //
 // "at K" goes to a step of the run, ahead or back, and prints that one only. In WORDS, "patched" and
 // "shipped" also stand for the version that a component has in those setups: om2=patched.
-func (s *Scenario) Play(story Story) ([]Scene, error) {
+func (s *Scenario) Play(story Story) ([]StoryPosition, error) {
 	var r storyRunner
 	r.startRun(s, s.Default(), nil)
-	var scenes []Scene
+	var scenes []StoryPosition
 	for _, b := range story.Blocks {
 		lines, err := storyCommands[b.Command](&r, strings.Fields(b.Args))
 		if err != nil {
@@ -80,8 +80,8 @@ func (r *storyRunner) startRun(s *Scenario, setup Setup, schedule Schedule) {
 	*r = storyRunner{s, "", setup, schedule, Replay(setup.Machine(), nil)}
 }
 
-func (r *storyRunner) currentScene(lines []string) Scene {
-	return Scene{r.setup, r.preset, r.schedule, r.trace.Len(), strings.Join(lines, "\n")}
+func (r *storyRunner) currentScene(lines []string) StoryPosition {
+	return StoryPosition{r.setup, r.preset, r.schedule, r.trace.Len(), strings.Join(lines, "\n")}
 }
 
 func (r *storyRunner) startSetup(words []string) ([]string, error) {
@@ -100,7 +100,7 @@ func (r *storyRunner) resolveRoles(words []string) string {
 	for i, word := range words {
 		key, role, _ := strings.Cut(word, "=")
 		named, ok := s.Named(role)
-		if !ok || role != string(SetupPatched) && role != string(SetupShipped) {
+		if !ok || role != string(SetupPatched) && role != string(SetupUnpatched) {
 			continue
 		}
 		if found, err := s.matchingSwitches(key, named); err == nil {

@@ -93,7 +93,7 @@ func lifts() *engine.Scenario {
 }
 
 // play gives what each command of a story printed; the last may be an error.
-func play(t *testing.T, commands string) ([]engine.Scene, string) {
+func play(t *testing.T, commands string) ([]engine.StoryPosition, string) {
 	t.Helper()
 	story, err := engine.ParseStory("tale", "# Lifts\n\n> "+strings.ReplaceAll(commands, "; ", "\n\n> ")+"\n")
 	if err != nil {

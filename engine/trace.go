@@ -218,22 +218,22 @@ func (t Trace) Words(n int) Words {
 // Breaks returns the properties that are broken at step n and were not at step n-1. For step 0 it
 // returns all broken ones.
 func (t Trace) Breaks(n int) []Verdict {
-	var breaks []Verdict
+	var violations []Verdict
 	for i, v := range t.Steps[n].Verdicts {
 		if v.Outcome == Broken && (n == 0 || t.Steps[n-1].Verdicts[i].Outcome != Broken) {
-			breaks = append(breaks, v)
+			violations = append(violations, v)
 		}
 	}
-	return breaks
+	return violations
 }
 
 // Broken returns the properties that are broken at step n.
 func (t Trace) Broken(n int) []Verdict {
-	var broken []Verdict
+	var violated []Verdict
 	for _, v := range t.Steps[n].Verdicts {
 		if v.Outcome == Broken {
-			broken = append(broken, v)
+			violated = append(violated, v)
 		}
 	}
-	return broken
+	return violated
 }

@@ -41,7 +41,7 @@ func (s *Scenario) StalePresets() []string {
 	for _, p := range s.Presets {
 		parsed := s.ready.presets[p.Name]
 		run := Replay(parsed.setup.Machine(), parsed.schedule).Ended()
-		breaks := func(step Step) bool {
+		violates := func(step Step) bool {
 			return slices.ContainsFunc(step.Verdicts, func(v Verdict) bool { return v.Property == p.Headline && v.Defect() })
 		}
 		if n := s.findStaleStep(p, run); n >= 0 {
@@ -49,7 +49,7 @@ func (s *Scenario) StalePresets() []string {
 			stale = append(stale, fmt.Sprintf(format, p.Name, n, run.Event(n).Code, run.Steps[n].Reason))
 		} else if p.IsReport() && p.Headline == "" {
 			stale = append(stale, "The preset report has no Headline: set it to the name of the property that the run violates.")
-		} else if p.IsReport() && !slices.ContainsFunc(run.Steps, breaks) {
+		} else if p.IsReport() && !slices.ContainsFunc(run.Steps, violates) {
 			stale = append(stale, fmt.Sprintf("The preset report does not violate its property %s: correct the model, or give it the events of a run that check prints.", Quote(p.Headline)))
 		}
 	}
@@ -68,15 +68,15 @@ func (s *Scenario) findStaleStep(p Preset, run Trace) int {
 
 // isRefusedByPatch reports whether p is the preset "patched", and its step n would happen with the unpatched versions.
 func (s *Scenario) isRefusedByPatch(p Preset, n int) bool {
-	shipped, hasShipped := s.Shipped()
-	if p.Name != string(SetupPatched) || !hasShipped {
+	baseline, hasUnpatched := s.Unpatched()
+	if p.Name != string(SetupPatched) || !hasUnpatched {
 		return false
 	}
 	parsed := s.ready.presets[p.Name]
 	var versions []Assignment
 	for _, sw := range s.Switches {
-		if sw.Version && parsed.setup.Get(sw.Key) != shipped.Get(sw.Key) {
-			versions = append(versions, Assignment{Key: sw.Key, Choice: shipped.Get(sw.Key)})
+		if sw.Version && parsed.setup.Get(sw.Key) != baseline.Get(sw.Key) {
+			versions = append(versions, Assignment{Key: sw.Key, Choice: baseline.Get(sw.Key)})
 		}
 	}
 	unpatched, err := parsed.setup.With(versions...)

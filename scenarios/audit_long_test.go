@@ -17,8 +17,8 @@ import (
 // audits has the faults of each report, and all that explains each rule which breaks with the patch.
 // A run that none of it explains shows an error of the model, or a limit that nobody has listed.
 var audits = map[string]struct {
-	faults []string
-	rules  map[string][]string
+	faults     []string
+	properties map[string][]string
 }{
 	"hdds-17458": {
 		[]string{"pause=on", "reader=on", "crash=on", "leader-change=on", "install=on"},
@@ -51,7 +51,7 @@ var audits = map[string]struct {
 			"closed-complete": {otherProblem, "gone", "limit-tree-race", "missing"},
 			"source-complete": {otherProblem, "gone", "limit-tree-race", "missing"},
 			"no-read-of-hole": {otherProblem},
-			"bcsid-converges": {otherProblem, spentBudget, "limit", "limit-order"},
+			"bcsid-converges": {otherProblem, reachedBound, "limit", "limit-order"},
 		},
 	},
 	"hdds-16092": {[]string{"crash=on", "stops=all"}, nil},
@@ -82,14 +82,14 @@ func TestLargeAudit(t *testing.T) {
 		for _, b := range patchedBreaches(t, s, audit.faults) {
 			kind := b.explain()
 			seen[kind] = true
-			if !slices.Contains(audit.rules[b.at.Rule], kind) {
+			if !slices.Contains(audit.properties[b.at.Rule], kind) {
 				t.Errorf("%s, %s: %s is violated after %s because of %q, want one of %q",
-					s.ID, b.setup.Words(), b.at.Rule, s.Codes(b.events), kind, audit.rules[b.at.Rule])
+					s.ID, b.setup.Words(), b.at.Rule, s.Codes(b.events), kind, audit.properties[b.at.Rule])
 			}
 		}
-		for rule, kinds := range audit.rules {
+		for property, kinds := range audit.properties {
 			if i := slices.IndexFunc(kinds, func(kind string) bool { return !seen[kind] }); i >= 0 {
-				t.Errorf("%s: %s lists %s, which explains no run", s.ID, rule, kinds[i])
+				t.Errorf("%s: %s lists %s, which explains no run", s.ID, property, kinds[i])
 			}
 		}
 	}

@@ -15,7 +15,7 @@ import (
 // What can explain a broken rule, beside the name of a known limit.
 const (
 	otherProblem = "another problem" // the page says so, and gives its cause
-	spentBudget  = "budget"
+	reachedBound = "budget"
 	unexplained  = "unexplained"
 )
 
@@ -34,9 +34,9 @@ func breachesOf(setup engine.Setup, events engine.Schedule) (all []breach) {
 	trace = trace.Ended()
 	ending := setup.Scenario().Ending(setup)
 	for step := range trace.Steps {
-		broken := trace.Breaks(step)
+		violated := trace.Breaks(step)
 		for _, r := range ending.Rules {
-			if slices.ContainsFunc(broken, func(v engine.Verdict) bool { return v.Property == r.Name && v.Defect() }) {
+			if slices.ContainsFunc(violated, func(v engine.Verdict) bool { return v.Property == r.Name && v.Defect() }) {
 				all = append(all, breach{setup, events, ending, engine.Moment{Trace: trace, Step: step, Harm: step, Rule: r.Name, Acts: -1}})
 				break
 			}
@@ -65,7 +65,7 @@ func (b breach) explain() string {
 	})
 	switch limit := b.limit(); {
 	case isProgress && b.ending.UsedUp != nil && b.ending.UsedUp(last.State) != "":
-		return spentBudget
+		return reachedBound
 	case b.cause() == "":
 		return unexplained
 	case limit != "":

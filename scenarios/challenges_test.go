@@ -47,7 +47,7 @@ func TestChallenges(t *testing.T) {
 				}
 			default:
 				kinds["breaks"]++
-				breaks(t, answer(t, known, p), p)
+				violates(t, answer(t, known, p), p)
 			}
 		}
 		if s.Draft {
@@ -73,8 +73,8 @@ func answer(t *testing.T, known map[engine.Setup]explore.Result, p engine.Posed)
 	return explore.Answer{}
 }
 
-// breaks holds that a solution works, and that none is shorter.
-func breaks(t *testing.T, a explore.Answer, p engine.Posed) {
+// violates holds that a solution works, and that none is shorter.
+func violates(t *testing.T, a explore.Answer, p engine.Posed) {
 	t.Helper()
 	events, unknown := p.Setup.Scenario().Schedule(p.Solution)
 	if unknown != nil {
@@ -101,7 +101,7 @@ func mends(t *testing.T, p engine.Posed) {
 	if got := judge(solution); !got.Solved || got.Used != got.Best {
 		t.Errorf("%s: the solution comes to %+v, want Solved with Used equal to Best", p.Name, got)
 	}
-	if got := judge(p.Setup); got.Solved || compare.Breaks(engine.Replay(p.Setup.Machine(), p.Events), "") < 0 {
+	if got := judge(p.Setup); got.Solved || compare.FirstViolation(engine.Replay(p.Setup.Machine(), p.Events), "") < 0 {
 		t.Errorf("%s: it is harmless as it begins", p.Name)
 	}
 	all := []engine.Setup{p.Setup}

@@ -197,7 +197,7 @@ func TestClaimsText(t *testing.T) {
 				enginetest.Claims(t, s, file)
 				return
 			}
-			if diff := cmp.Diff(strings.Split(engine.PrintClaims(s.Claims), "\n"), strings.Split(s.Ledger, "\n")); diff != "" {
+			if diff := cmp.Diff(strings.Split(engine.PrintClaims(s.Claims), "\n"), strings.Split(s.ClaimsText, "\n")); diff != "" {
 				t.Errorf("%s is printed otherwise (- printed, + is): go test ./scenarios -run TestClaimsText/%s -update\n%s", file, s.ID, diff)
 			}
 		})

@@ -26,10 +26,10 @@ func TestCourseOrder(t *testing.T) {
 
 var summaryForm = regexp.MustCompile(`^\*\*Failure:\*\* .+\n\n\*\*Cause:\*\* .+\n\n\*\*Fix:\*\* .+\n\n\*\*In general:\*\* .+$`)
 
-// TestLessons checks what each lesson of the course has: a choice of order or an experiment, a patch that is flipped
+// TestWalkthroughs checks what each lesson of the course has: a choice of order or an experiment, a patch that is flipped
 // at a step which it changes, no skipped step, and a summary of four lines.
-func TestLessons(t *testing.T) {
-	eachLesson(t, func(s *engine.Scenario, main []walkthrough.Chapter) {
+func TestWalkthroughs(t *testing.T) {
+	eachWalkthrough(t, func(s *engine.Scenario, main []walkthrough.Chapter) {
 		if !slices.ContainsFunc(main, func(c walkthrough.Chapter) bool { return c.Move.Rival() != nil || c.Experiment != nil }) {
 			t.Errorf("%s has neither a rival nor an experiment", s.ID)
 		}
@@ -50,7 +50,7 @@ func TestLessons(t *testing.T) {
 // TestOrdersLookDifferent checks that two orders differ where they stop, in the role of a node or in a
 // place that their texts bring forward.
 func TestOrdersLookDifferent(t *testing.T) {
-	eachLesson(t, func(s *engine.Scenario, main []walkthrough.Chapter) {
+	eachWalkthrough(t, func(s *engine.Scenario, main []walkthrough.Chapter) {
 		for _, c := range main {
 			rival := c.Move.Rival()
 			if rival == nil {
@@ -90,7 +90,7 @@ func foreground(p walkthrough.Part, cells []string) (words []string) {
 // TestSomethingHappens checks that after the harm each chapter plays a step or waits for the reader,
 // and that the first lesson asks something early.
 func TestSomethingHappens(t *testing.T) {
-	eachLesson(t, func(s *engine.Scenario, main []walkthrough.Chapter) {
+	eachWalkthrough(t, func(s *engine.Scenario, main []walkthrough.Chapter) {
 		for i, c := range main[1 : len(main)-1] {
 			if at := c.Shown.At; !c.Waits() && (at.Step == 0 || at.String() == main[i].Shown.At.String()) {
 				t.Errorf("%s: nothing happens in %s", s.ID, c.Name)
@@ -121,8 +121,8 @@ func TestAppliedComesInTurns(t *testing.T) {
 	}
 }
 
-// eachLesson calls check with the main part of each lesson of the course.
-func eachLesson(t *testing.T, check func(s *engine.Scenario, main []walkthrough.Chapter)) {
+// eachWalkthrough calls check with the main part of each lesson of the course.
+func eachWalkthrough(t *testing.T, check func(s *engine.Scenario, main []walkthrough.Chapter)) {
 	t.Helper()
 	for _, l := range walkthrough.Course(listed()) {
 		if l.Place == 0 {

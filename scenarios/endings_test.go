@@ -45,8 +45,8 @@ func TestEndingFaults(t *testing.T) {
 	}
 }
 
-// TestChallengeIsNotSolvedByLaterHarm stops the rejected fix just before its OM terminates.
-func TestChallengeIsNotSolvedByLaterHarm(t *testing.T) {
+// TestChallengeIsNotSolvedByLaterFailure stops the rejected fix just before its OM terminates.
+func TestChallengeIsNotSolvedByLaterFailure(t *testing.T) {
 	s := engine.Find(listed(), "hdds-17458")
 	posed, _ := s.Challenge("fewest")
 	events, _ := s.Schedule("a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.a2.a2.a2.a2")

@@ -10,8 +10,8 @@ import (
 
 const patchedRing16832 = "hdds-16832?v=a.add-always.b.add-always.c.add-always.peers.config.cut.on.crash.on&e=st1.st2.st3.el1.ct1.el2"
 
-// TestMissingElectionIsNoHarm has runs whose last leader is down, while an older one may still run.
-func TestMissingElectionIsNoHarm(t *testing.T) {
+// TestMissingElectionIsNoFailure has runs whose last leader is down, while an older one may still run.
+func TestMissingElectionIsNoFailure(t *testing.T) {
 	reports := listed()
 	for _, c := range []struct {
 		link      string
@@ -23,7 +23,7 @@ func TestMissingElectionIsNoHarm(t *testing.T) {
 		{patched17579 + ".crash.on&e=el2-3.cx2", true},
 		{"hdds-17458?v=om1.wait.om2.wait.crash.on.guard.on&e=cx1", false},
 	} {
-		f := forecastOf(t, reports, c.link)
+		f := extendedRunOf(t, reports, c.link)
 		stepsDown := false
 		for step := 1; step <= f.Trace.Len(); step++ {
 			if !f.Trace.Steps[step].Happened() {
@@ -40,7 +40,7 @@ func TestMissingElectionIsNoHarm(t *testing.T) {
 
 // TestDeposedLeaderMakesWayForAnElection lets the ring commit again after om1 has stepped down.
 func TestDeposedLeaderMakesWayForAnElection(t *testing.T) {
-	f := forecastOf(t, listed(), patchedRing16832+".hl1.cx2.sd1.el1.r1-3.r1-3.c1")
+	f := extendedRunOf(t, listed(), patchedRing16832+".hl1.cx2.sd1.el1.r1-3.r1-3.c1")
 	if last := f.Trace.Steps[f.Own]; !last.Happened() || f.End != analysis.Well {
 		t.Errorf("it ends %s, and the commit is refused with %q; want %s and no refusal", f.End, last.Reason, analysis.Well)
 	}
@@ -51,7 +51,7 @@ func TestDeposedLeaderMakesWayForAnElection(t *testing.T) {
 func TestNoEntryIsLost(t *testing.T) {
 	reports := listed()
 	for link, step := range map[string]int{"hdds-16832?p=pending-write": 31, patchedRing16832: 6} {
-		f := forecastOf(t, reports, link)
+		f := extendedRunOf(t, reports, link)
 		from := explore.SimulationOptions{From: f.Trace.Steps[step].State, Runs: 2000, MaxDepth: 40, Seed: 1, Threads: 1}
 		if a, _ := explore.Simulate(t.Context(), f.Trace.Machine, from).Answer("no-lost-entry"); a.Verdict != engine.Unknown {
 			t.Errorf("%s, from step %d: no-lost-entry is %s after %s, want no violation",
@@ -60,8 +60,8 @@ func TestNoEntryIsLost(t *testing.T) {
 	}
 }
 
-// TestCrashesBreakNoPromise searches all orders, in which OMs may crash for ever, and a leader may stay down.
-func TestCrashesBreakNoPromise(t *testing.T) {
+// TestCrashesViolateNoRequiredProperty searches all orders, in which OMs may crash for ever, and a leader may stay down.
+func TestCrashesViolateNoRequiredProperty(t *testing.T) {
 	reports := listed()
 	for _, words := range []string{"shipped crash=on", "patched crash=on", "shipped crash=on guard=on", "patched crash=on guard=on"} {
 		setup, _ := engine.Find(reports, "hdds-17458").Setup(words)
@@ -70,7 +70,7 @@ func TestCrashesBreakNoPromise(t *testing.T) {
 		}
 	}
 	// om1 answers while om2 is down. That must not excuse om2 after its restart.
-	f := forecastOf(t, reports, "hdds-17458?v=om1.wait.om2.wait.crash.on.pause.on&e=cx2.a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.rs2.a2.a2.a2.a2.p2")
+	f := extendedRunOf(t, reports, "hdds-17458?v=om1.wait.om2.wait.crash.on.pause.on&e=cx2.a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.rs2.a2.a2.a2.a2.p2")
 	if got := f.Ending(nil).Conclusion.WaitsFor; got != "om2 to resume" {
 		t.Errorf("a flush that is paused after a restart waits for %q, want om2 to resume", got)
 	}

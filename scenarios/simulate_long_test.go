@@ -12,23 +12,23 @@ import (
 	"interleave/scenarios"
 )
 
-// TestLargeSimulationFindsHarm checks that each of ten seeds finds each harm in its report's setup.
+// TestLargeSimulationFindsFailure checks that each of ten seeds finds each harm in its report's setup.
 // The first runs of a simulation do not depend on their number, so it tries a tenth first.
-func TestLargeSimulationFindsHarm(t *testing.T) {
-	for id, rule := range harms {
+func TestLargeSimulationFindsFailure(t *testing.T) {
+	for id, property := range failures {
 		setup := results.ReportSetups(engine.Find(scenarios.All(), id))[0]
-		if slices.ContainsFunc(setup.Scenario().Ending(setup).Rules, func(r engine.RuleEnding) bool { return r.Name == rule && r.IsCause }) {
-			t.Errorf("%s: %s describes a cause, want a property that describes a failure", id, rule)
+		if slices.ContainsFunc(setup.Scenario().Ending(setup).Rules, func(r engine.RuleEnding) bool { return r.Name == property && r.IsCause }) {
+			t.Errorf("%s: %s describes a cause, want a property that describes a failure", id, property)
 		}
 		m := setup.Machine()
 		for seed := range uint64(10) {
 			finds := func(runs int) bool {
-				a, _ := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: runs, Seed: seed}).Answer(rule)
+				a, _ := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: runs, Seed: seed}).Answer(property)
 				t.Logf("%s, seed %d: %d of %d runs", id, seed, a.Runs, runs)
 				return a.Verdict == engine.Broken
 			}
 			if !finds(results.Runs/10) && !finds(results.Runs) {
-				t.Errorf("%s: with seed %d no run breaks %s", id, seed, rule)
+				t.Errorf("%s: with seed %d no run breaks %s", id, seed, property)
 			}
 		}
 	}

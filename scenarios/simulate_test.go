@@ -8,8 +8,8 @@ import (
 	"interleave/engine/explore/results"
 )
 
-// harms has for each Jira report a rule about the harm of its bug, and not about its cause.
-var harms = map[string]string{
+// failures has for each Jira report a rule about the harm of its bug, and not about its cause.
+var failures = map[string]string{
 	"hdds-17458": "state-agreement",
 	"hdds-17579": "fresh-default",
 	"hdds-16832": "catch-up",
@@ -24,9 +24,9 @@ func TestResultsOfReportSetups(t *testing.T) {
 		simulated := results.ReadSimulations(s)
 		for i, setup := range results.ReportSetups(s) {
 			r, isSimulated := simulated[setup]
-			if isShipped := i == 0; isSimulated && r.Failed() != isShipped {
+			if isUnpatched := i == 0; isSimulated && r.Failed() != isUnpatched {
 				t.Errorf("%s, %s: random runs violate a property: %v, want %v. With the patch, that is a known limit or a model bug",
-					s.ID, setup.Words(), r.Failed(), isShipped)
+					s.ID, setup.Words(), r.Failed(), isUnpatched)
 			}
 		}
 	}
@@ -36,7 +36,7 @@ func TestResultsOfReportSetups(t *testing.T) {
 // with the states a second of a search, both on one thread, and two threads with one.
 func BenchmarkSimulate(b *testing.B) {
 	for _, s := range listed() {
-		if harms[s.ID] == "" {
+		if failures[s.ID] == "" {
 			continue
 		}
 		b.Run(s.ID, func(b *testing.B) {

@@ -84,7 +84,7 @@ func TestOpenContainerIsItsOwnFailure(t *testing.T) {
 	if open.Failure == low.Failure {
 		t.Errorf("closable and bcsid-converges both have the failure %q, want different words", open.Failure)
 	}
-	unpatched, _ := compare.WithRole(patched.Setup, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(patched.Setup, engine.SetupUnpatched)
 	_, synopses = synopsesOf(patched.Under(unpatched))
 	if outcome := synopses["bcsid-converges"].Outcome; outcome == open.Outcome {
 		t.Errorf("both versions have the outcome %q, want it only where the container stays open", outcome)

@@ -11,52 +11,52 @@ import (
 
 // TestTitlesNameTheirExceptions has states that a rule excuses, although they look like what it forbids.
 func TestTitlesNameTheirExceptions(t *testing.T) {
-	for _, c := range []struct{ id, setup, events, rule, exception string }{
+	for _, c := range []struct{ id, setup, events, property, exception string }{
 		{
 			id:        "hdds-16810",
 			setup:     "patched",
 			events:    "st1-2-3.f1-2.f1-3.sc1.st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.sc2.st3-2-1.f3-2.rp3-2-0.rp3-2-1.wt3.f3-1.sc3",
-			rule:      "data-converges",
+			property:  "data-converges",
 			exception: "that a peer can supply",
 		},
 		{
 			id:        "hdds-16810",
 			setup:     "patched",
 			events:    "st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.sc2.st3-2-1.f3-2.rp3-2-0.rp3-2-1",
-			rule:      "closable",
+			property:  "closable",
 			exception: "once a healthy one is complete",
 		},
-		{id: "hdds-16810", setup: "cap-missing", events: "", rule: "bcsid-held", exception: "later damage"},
+		{id: "hdds-16810", setup: "cap-missing", events: "", property: "bcsid-held", exception: "later damage"},
 		{
 			id:        "hdds-16804",
 			setup:     "requeue-replication-time",
 			events:    "s1-1-p2.dp1.tk0.tk0.tk0.s1-1-p2.dp1.p1.cl1-1-p2-1",
-			rule:      "no-lost-command",
+			property:  "no-lost-command",
 			exception: "deadline",
 		},
 		{
 			id:        "hdds-16804",
 			setup:     "containers=1 sends=1",
 			events:    "s1-1-r.dp1.fo2.hb1.p1.cl1-1-r-1",
-			rule:      "processed-in-the-end",
+			property:  "processed-in-the-end",
 			exception: "the current leader",
 		},
-		{id: "hdds-17458", setup: "crash=on", events: "a1.a1.a1.a1.cx2", rule: "progress", exception: "unless its OM is down"},
+		{id: "hdds-17458", setup: "crash=on", events: "a1.a1.a1.a1.cx2", property: "progress", exception: "unless its OM is down"},
 		{
 			id:        "hdds-17579",
 			setup:     "patched stall=on",
 			events:    "st2-2.w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2",
-			rule:      "becomes-ready",
+			property:  "becomes-ready",
 			exception: "held up",
 		},
 		{
 			id:        "hdds-17579",
 			setup:     "patched stall=on",
 			events:    "st2-2.w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.rd2-d",
-			rule:      "read-answered",
+			property:  "read-answered",
 			exception: "held up",
 		},
-		{id: "hdds-16832", setup: "shipped", events: "st1.bs2.r1-2", rule: "catch-up", exception: "behind the purged log"},
+		{id: "hdds-16832", setup: "shipped", events: "st1.bs2.r1-2", property: "catch-up", exception: "behind the purged log"},
 	} {
 		s := engine.Find(listed(), c.id)
 		setup, err := s.Setup(c.setup)
@@ -66,7 +66,7 @@ func TestTitlesNameTheirExceptions(t *testing.T) {
 		schedule, _ := s.Schedule(c.events)
 		run := engine.Replay(setup.Machine(), schedule)
 		last := run.Steps[run.Len()]
-		v := last.Verdicts[slices.IndexFunc(last.Verdicts, func(v engine.Verdict) bool { return v.Property == c.rule })]
+		v := last.Verdicts[slices.IndexFunc(last.Verdicts, func(v engine.Verdict) bool { return v.Property == c.property })]
 		if !last.Happened() || v.Reason != "" || !strings.Contains(v.Title, c.exception) {
 			t.Errorf("%s after %q: %q must be met, and say %q. %s%s", c.id, c.events, v.Title, c.exception, last.Reason, v.Reason)
 		}

@@ -33,11 +33,11 @@ func TestQualifiedStatements(t *testing.T) {
 // prose returns the texts of a report's card, page and walkthrough.
 func prose(t *testing.T, s *engine.Scenario) string {
 	t.Helper()
-	walk, err := fs.ReadFile(s.Stories, "walk.txt")
+	walkthrough, err := fs.ReadFile(s.Stories, "walk.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
-	texts := append([]string{s.Title, s.Impact, string(walk)}, s.Trigger...)
+	texts := append([]string{s.Title, s.Impact, string(walkthrough)}, s.Trigger...)
 	for _, p := range s.Presets {
 		texts = append(texts, p.Title)
 	}

@@ -20,18 +20,18 @@ func TestBusyKey(t *testing.T) {
 	s := connect(t, url)
 	answerBusy(t, url, func(write int) bool { return write%3 != 0 })
 
-	first, err := s.PutRoom("abcdefgh", store.Room{Address: "/s/1", Ends: time.Now().Add(time.Hour)})
+	first, err := s.PutClassroom("abcdefgh", store.Classroom{Address: "/s/1", Ends: time.Now().Add(time.Hour)})
 	if err != nil {
 		t.Fatalf("creating a room: %v", err)
 	}
-	if _, err := s.PutRoom("abcdefgh", first); err != nil {
+	if _, err := s.PutClassroom("abcdefgh", first); err != nil {
 		t.Fatalf("replacing the current version: %v", err)
 	}
-	if _, err := s.PutRoom("abcdefgh", first); !errors.Is(err, store.ErrChanged) {
+	if _, err := s.PutClassroom("abcdefgh", first); !errors.Is(err, store.ErrChanged) {
 		t.Errorf("replacing an old version: %v, want %v", err, store.ErrChanged)
 	}
 	s.SetNow(func() time.Time { return first.Ends.AddDate(1, 0, 0) })
-	must(t, s.ForgetRooms())
+	must(t, s.ForgetClassrooms())
 	if left := s.Keys("r/"); len(left) != 0 {
 		t.Errorf("a year after the room has ended, the store has %v, want no key of a room", left)
 	}
@@ -43,7 +43,7 @@ func TestKeyStaysBusy(t *testing.T) {
 	s := connect(t, url)
 	s.AnswerWithin(200 * time.Millisecond)
 	answerBusy(t, url, func(int) bool { return true })
-	if _, err := s.PutRoom("abcdefgh", store.Room{Address: "/s/1"}); !errors.Is(err, store.ErrAway) {
+	if _, err := s.PutClassroom("abcdefgh", store.Classroom{Address: "/s/1"}); !errors.Is(err, store.ErrAway) {
 		t.Errorf("got %v, want %v", err, store.ErrAway)
 	}
 }

@@ -32,27 +32,27 @@ func TestServersShare(t *testing.T) {
 	there := connect(t, url)
 	wantLink(t, there, put(t, here, store.Link{Address: "/s/1"}), store.Link{Address: "/s/1"}, nil)
 
-	changed := make(chan store.Room, 10)
+	changed := make(chan store.Classroom, 10)
 	told := make(chan string, 10)
-	r, err := here.PutRoom("abcdefgh", store.Room{Revision: 1, Address: "/s/1", Ends: time.Now().Add(time.Hour).Truncate(time.Second)})
+	r, err := here.PutClassroom("abcdefgh", store.Classroom{Revision: 1, Address: "/s/1", Ends: time.Now().Add(time.Hour).Truncate(time.Second)})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer there.WatchRoom("abcdefgh", func(r store.Room) { changed <- r })()
-	defer there.HearRoom("abcdefgh", func(text []byte) { told <- string(text) })()
+	defer there.WatchClassroom("abcdefgh", func(r store.Classroom) { changed <- r })()
+	defer there.HearClassroom("abcdefgh", func(text []byte) { told <- string(text) })()
 	if diff := cmp.Diff(r.Address, (<-changed).Address); diff != "" {
 		t.Errorf("address of the existing room mismatch (-want +got):\n%s", diff)
 	}
 	r.Revision = 2
 	r.Address = "/s/2"
-	if r, err = here.PutRoom("abcdefgh", r); err != nil {
+	if r, err = here.PutClassroom("abcdefgh", r); err != nil {
 		t.Fatal(err)
 	}
 	if got := <-changed; got != r {
 		t.Errorf("the other server has %+v, want %+v", got, r)
 	}
 	// A server hears itself, too: it must not take that for others.
-	if err := there.TellRoom("abcdefgh", []byte("three are here")); err != nil {
+	if err := there.TellClassroom("abcdefgh", []byte("three are here")); err != nil {
 		t.Fatal(err)
 	}
 	if got := <-told; got != "three are here" {
@@ -70,7 +70,7 @@ func TestAway(t *testing.T) {
 	if _, err := s.PutLink(t.Context(), store.Link{Address: "/s/2"}); !errors.Is(err, store.ErrAway) {
 		t.Errorf("a link is stored without a server: %v", err)
 	}
-	if _, err := s.Room("abcdefgh"); !errors.Is(err, store.ErrAway) {
+	if _, err := s.Classroom("abcdefgh"); !errors.Is(err, store.ErrAway) {
 		t.Errorf("a room is read without a server: %v", err)
 	}
 	server.Again()
@@ -95,7 +95,7 @@ func TestSameWithNATS(t *testing.T) {
 		"FullOfFiles":                  testFullOfFiles,
 		"KeepsFiles":                   testKeepsFiles,
 		"KeepsLinks":                   testKeepsLinks,
-		"KeepsRooms":                   testKeepsRooms,
+		"KeepsRooms":                   testKeepsClassrooms,
 		"MissingFiles":                 testMissingFiles,
 		"SavingReplacesDamageAndNames": testSavingReplacesDamageAndNames,
 		"Turns":                        testTurns,

@@ -48,49 +48,49 @@ func testKeepsLinks(t *testing.T, open func() *store.Store) {
 
 // Only a caller who has the latest version of a room can change it. A room survives a restart, and
 // after its end the store remembers only that it existed.
-func TestKeepsRooms(t *testing.T) { testKeepsRooms(t, inFolder(t)) }
+func TestKeepsClassrooms(t *testing.T) { testKeepsClassrooms(t, inFolder(t)) }
 
-func testKeepsRooms(t *testing.T, open func() *store.Store) {
+func testKeepsClassrooms(t *testing.T, open func() *store.Store) {
 	const code = "abcdefgh"
 	s := open()
 	now := time.Now().Truncate(time.Second)
-	putRoom := func(r store.Room, want error) store.Room {
+	putClassroom := func(r store.Classroom, want error) store.Classroom {
 		t.Helper()
-		r, err := s.PutRoom(code, r)
+		r, err := s.PutClassroom(code, r)
 		if !errors.Is(err, want) {
 			t.Errorf("a room of revision %d is stored with %v, want %v", r.Revision, err, want)
 		}
 		return r
 	}
-	first := putRoom(store.Room{Revision: 1, Address: "/s/1", Ends: now.Add(time.Hour)}, nil)
-	putRoom(store.Room{Revision: 1, Address: "/s/other"}, store.ErrChanged)
+	first := putClassroom(store.Classroom{Revision: 1, Address: "/s/1", Ends: now.Add(time.Hour)}, nil)
+	putClassroom(store.Classroom{Revision: 1, Address: "/s/other"}, store.ErrChanged)
 	second := first
 	second.Revision = 2
 	second.Address = "/s/2"
-	second = putRoom(second, nil)
-	putRoom(first, store.ErrChanged)
+	second = putClassroom(second, nil)
+	putClassroom(first, store.ErrChanged)
 	shut(t, s)
 	s = open()
-	got, err := s.Room(code)
+	got, err := s.Classroom(code)
 	if err != nil || got != second {
 		t.Errorf("after a restart the room is %+v, %v; want %+v", got, err, second)
 	}
 	got.Revision = 3
-	putRoom(got, nil)
-	putRoom(second, store.ErrChanged)
+	putClassroom(got, nil)
+	putClassroom(second, store.ErrChanged)
 	for _, c := range []struct {
 		at   time.Time
 		want error
 	}{
-		{at: now.Add(time.Hour), want: store.ErrRoomEnded},
-		{at: now.Add(30 * 24 * time.Hour), want: store.ErrRoomEnded},
-		{at: now.Add(30*24*time.Hour + time.Hour), want: store.ErrNoRoom},
+		{at: now.Add(time.Hour), want: store.ErrClassroomEnded},
+		{at: now.Add(30 * 24 * time.Hour), want: store.ErrClassroomEnded},
+		{at: now.Add(30*24*time.Hour + time.Hour), want: store.ErrNoClassroom},
 	} {
 		s.SetNow(func() time.Time { return c.at })
-		if err := s.ForgetRooms(); err != nil {
+		if err := s.ForgetClassrooms(); err != nil {
 			t.Error(err)
 		}
-		if got, err := s.Room(code); !errors.Is(err, c.want) {
+		if got, err := s.Classroom(code); !errors.Is(err, c.want) {
 			t.Errorf("%v later the room is %+v, %v; want %v", c.at.Sub(now), got, err, c.want)
 		}
 	}

@@ -229,7 +229,7 @@ func TestFull(t *testing.T) {
 	if _, err := s.PutLink(t.Context(), numbered(2)); !errors.Is(err, store.ErrFull) {
 		t.Errorf("one more link gives %v, want %v", err, store.ErrFull)
 	}
-	if _, err := s.PutRoom("abcdefgh", store.Room{Revision: 1, Address: "/s/hdds-17458", Ends: year2100}); !errors.Is(err, store.ErrFull) {
+	if _, err := s.PutClassroom("abcdefgh", store.Classroom{Revision: 1, Address: "/s/hdds-17458", Ends: year2100}); !errors.Is(err, store.ErrFull) {
 		t.Errorf("a room gives %v, want %v", err, store.ErrFull)
 	}
 	wantLink(t, s, code, numbered(1), nil)

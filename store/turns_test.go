@@ -59,19 +59,19 @@ func (h *contest) now() int64 { return int64(time.Since(h.began)) }
 func (h *contest) turns(s *store.Store, client, more int, happened <-chan struct{}) error {
 	end := time.Now().Add(time.Minute)
 	for n := 0; more > 0; n++ {
-		r, err := s.Room("abcdefgh")
+		r, err := s.Classroom("abcdefgh")
 		if errors.Is(err, store.ErrAway) && time.Now().Before(end) {
 			time.Sleep(time.Millisecond)
 			continue
 		}
-		if err != nil && !errors.Is(err, store.ErrNoRoom) {
+		if err != nil && !errors.Is(err, store.ErrNoClassroom) {
 			return err
 		}
 		t := turn{from: r.Address, to: fmt.Sprintf("/s/%d-%d", client, n)}
 		r.Address = t.to
 		r.Ends = time.Now().Add(time.Hour)
 		call := h.now()
-		_, err = s.PutRoom("abcdefgh", r)
+		_, err = s.PutClassroom("abcdefgh", r)
 		op := porcupine.Operation{ClientId: client, Input: t, Call: call, Output: stored, Return: h.now()}
 		began, ended := time.Duration(op.Call), time.Duration(op.Return)
 		op.Metadata = fmt.Sprintf("%v to %v, client %d, %q to %q, error: %v", began, ended, client, t.from, t.to, err)

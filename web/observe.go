@@ -27,13 +27,13 @@ var durationBuckets = []float64{.001, .0025, .005, .01, .025, .05, .1, .25, .5, 
 func (s *Site) WriteMetrics(w io.Writer) {
 	waiting, running, ended := s.results.Stats()
 	pageWaiting, pageRunning, pageEnded := s.queue.Stats()
-	rooms, pages := s.classes.Rooms.Stats()
+	registry, pages := s.classes.Classrooms.Stats()
 	for _, m := range []struct {
 		name, kind, help string
 		value            int
 	}{
 		{"viz_sockets", "gauge", "Pages that are connected.", s.sockets.Count()},
-		{"viz_rooms", "gauge", "Classes that somebody is in, or was minutes ago.", rooms},
+		{"viz_rooms", "gauge", "Classes that somebody is in, or was minutes ago.", registry},
 		{"viz_room_pages", "gauge", "Pages in classes, with those of presenters.", pages},
 		{"viz_file_memory_bytes", "gauge", "What opened files take of their budget.", int(s.env.Catalog.MemoryInUse())},
 		{"viz_searches_waiting", "gauge", "Searches that wait for their turn.", waiting + pageWaiting},

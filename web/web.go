@@ -33,7 +33,7 @@ import (
 const UsualSockets = live.DefaultMaxSockets
 
 // DefaultFileMemory is the default of Config.FileMemory.
-const DefaultFileMemory = catalog.DefaultBudget
+const DefaultFileMemory = catalog.DefaultMaxBytes
 
 // Uploads says who may upload the files of other tools, and who may see those that are stored.
 type Uploads = httpx.Uploads
@@ -116,8 +116,8 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.root.ServeH
 func (s *Site) Shutdown(ctx context.Context) error {
 	s.shuttingDown.Store(true)
 	err := s.sockets.Shutdown(ctx)
-	if s.classes.Rooms != nil {
-		s.classes.Rooms.Close()
+	if s.classes.Classrooms != nil {
+		s.classes.Classrooms.Close()
 	}
 	s.results.Close()
 	s.queue.Close()
@@ -171,7 +171,7 @@ func newSite(c Config, hosting page.Hosting) *Site {
 	if c.Files != nil {
 		s.places.Files = *c.Files
 	}
-	uploads := catalog.Config{Store: c.Store, Log: c.Log, Budget: c.FileMemory, Memory: s.memory, InBrowser: c.InBrowser}
+	uploads := catalog.Config{Store: c.Store, Log: c.Log, MaxBytes: c.FileMemory, Memory: s.memory, InBrowser: c.InBrowser}
 	s.env = &httpx.Env{
 		Places:         s.places,
 		Catalog:        catalog.New(c.Scenarios, uploads),

@@ -11,7 +11,7 @@ var judging = []string{"Extend", "Why", "Continue"}
 
 // mayJudge lists who else may call one of them, and why.
 var mayJudge = map[string]string{
-	"web/internal/replays/forecasts.go Extend":               "it caches the extended runs behind results",
+	"web/internal/replays/extendedruns.go Extend":            "it caches the extended runs behind results",
 	"web/internal/replays/replays.go Extend":                 "it calls the function of package faults, which judges nothing",
 	"engine/enginetest/ending.go Why":                        "the lint calls each function of a scenario",
 	"web/internal/views/reportview/answer_plan.go Continue":  "it only builds links to where a run comes to rest",

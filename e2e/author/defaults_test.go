@@ -166,7 +166,7 @@ func TestWalkthroughNeedsNoCeremony(t *testing.T) {
 		for _, chapter := range w.Chapters {
 			starts = append(starts, chapter.First().At.Step)
 		}
-		if faults := enginetest.WalkFaults(s, w); faults != nil {
+		if faults := enginetest.WalkthroughFaults(s, w); faults != nil {
 			t.Errorf("%s: the walkthrough has the faults %q, want none", name, faults)
 		}
 		if !slices.Equal(starts, c.starts) {

@@ -108,9 +108,9 @@ func TestCheckWarnsOfAllAtOnce(t *testing.T) {
 	wantOutput(t, firstModel(), "check", 1, "Holds")
 
 	model := finishedModel(func(s *spec) {
-		for i, rule := range s.Rules {
+		for i, property := range s.Rules {
 			s.Rules[i].Fails = func(s *state) engine.Reason {
-				reason := rule.Fails(s)
+				reason := property.Fails(s)
 				reason.Text = strings.Replace(reason.Text, "@ om", "@ n", 1)
 				return reason
 			}

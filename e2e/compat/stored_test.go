@@ -39,7 +39,7 @@ func TestStore(t *testing.T) {
 		for _, s := range readRecords[storeRecord](t, dir, "stored.jsonl") {
 			switch {
 			case s.Room != "":
-				s.checkRoom(t, site, db)
+				s.checkClassroom(t, site, db)
 			case s.Upload != "":
 				want.Files++
 				s.checkUpload(t, site, db)
@@ -54,8 +54,8 @@ func TestStore(t *testing.T) {
 	})
 }
 
-func (s storeRecord) checkRoom(t *testing.T, site *web.Site, db *store.Store) {
-	r, err := db.Room(s.Room)
+func (s storeRecord) checkClassroom(t *testing.T, site *web.Site, db *store.Store) {
+	r, err := db.Classroom(s.Room)
 	if err != nil {
 		t.Errorf("reading room %s: %v", s.Room, err)
 		return

@@ -113,13 +113,13 @@ func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 	for _, p := range s.scenario.Presets {
 		u, schedule, _ := s.scenario.Preset(p.Name)
 		events := strings.Split(s.scenario.Codes(schedule), ".")
-		isHarmful := s.breaksRule(u, events, p.Headline)
-		endsWith := func(seen run, harm bool) bool {
-			return !res.diverged[seen.name] && s.breaksRule(s.mustParseSetup(seen.setup), seen.eventCodes(), p.Headline) == harm
+		isFailure := s.violatesProperty(u, events, p.Headline)
+		endsWith := func(seen run, failure bool) bool {
+			return !res.diverged[seen.name] && s.violatesProperty(s.mustParseSetup(seen.setup), seen.eventCodes(), p.Headline) == failure
 		}
 		patched, hasPatched := rec.findRun(p.Name + fixedSuffix)
 		patchedPasses := hasPatched && endsWith(patched, false)
-		if patchedPasses && s.breaksRule(s.mustParseSetup(u.Words()), events, p.Headline) {
+		if patchedPasses && s.violatesProperty(s.mustParseSetup(u.Words()), events, p.Headline) {
 			fixed := entry(p.Name)
 			fixed.Fixed = true
 			all = append(all, fixed)
@@ -127,11 +127,11 @@ func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 		own := entry(p.Name)
 		seen, wasRun := rec.findRun(p.Name)
 		wasRun = wasRun && slices.Equal(s.componentVersions(u), s.componentVersions(s.mustParseSetup(seen.setup)))
-		own.Reproduced = wasRun && endsWith(seen, isHarmful) && s.containsAllEvents(seen, events)
+		own.Reproduced = wasRun && endsWith(seen, isFailure) && s.containsAllEvents(seen, events)
 		for _, other := range s.standIns {
 			if seen, ok := rec.findRun(other.run); ok && other.preset == p.Name && !own.Reproduced && s.coversSetup(u) {
 				wasRun = true
-				own.Reproduced = endsWith(seen, isHarmful)
+				own.Reproduced = endsWith(seen, isFailure)
 				own.Change = other.change
 			}
 		}
@@ -142,15 +142,15 @@ func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 	return all
 }
 
-// breaksRule reports whether the events violate the named property of the model. A liveness property counts
+// violatesProperty reports whether the events violate the named property of the model. A liveness property counts
 // as violated if it is not satisfied after the last event.
-func (r *report) breaksRule(u engine.Setup, events []string, rule string) bool {
+func (r *report) violatesProperty(u engine.Setup, events []string, property string) bool {
 	w := newWalker(r, u)
 	var last engine.Verdict
 	for _, code := range events {
 		w.applyEvent(code)
 		verdicts := w.machine.Check(w.state)
-		last = verdicts[slices.IndexFunc(verdicts, func(v engine.Verdict) bool { return v.Property == rule })]
+		last = verdicts[slices.IndexFunc(verdicts, func(v engine.Verdict) bool { return v.Property == property })]
 		if last.Outcome == engine.Broken {
 			return true
 		}

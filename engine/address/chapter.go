@@ -49,17 +49,17 @@ type Chapter struct {
 	Marks    string // the keys of the cells of an experiment that the reader expects to fail, joined by "."
 	Tried    string // in the same form, the cells that the reader has tried after making a prediction
 	Seen     string // the cells that the reader has tried without one
-	Way      bool   // whether Step is shown instead of the chapter's own step
+	HasStep  bool   // whether Step is shown instead of the chapter's own step
 	Step     int
 	Text     string // the packed notes of a walkthrough that is in the link; see [SharedNotes]
 	Digest   string // of the state that a shared link was made for; empty: it has none
 }
 
-// On returns the address of a step on the way to the chapter.
-func (c Chapter) On(step int) Chapter {
+// AtStep returns the address of a step on the way to the chapter.
+func (c Chapter) AtStep(step int) Chapter {
 	c.Answer = ""
 	c.Guess = ""
-	c.Way = true
+	c.HasStep = true
 	c.Step = step
 	c.Digest = ""
 	return c
@@ -69,21 +69,21 @@ func (c Chapter) On(step int) Chapter {
 func (c Chapter) Plain() Chapter {
 	c.Answer = ""
 	c.Guess = ""
-	c.Way = false
+	c.HasStep = false
 	c.Step = 0
 	c.Digest = ""
 	return c
 }
 
-// Is reports whether the address names a chapter rather than the whole walkthrough.
-func (c Chapter) Is() bool { return c.N > 0 || c.Name != "" || c.Short }
+// IsSet reports whether the address names a chapter rather than the whole walkthrough.
+func (c Chapter) IsSet() bool { return c.N > 0 || c.Name != "" || c.Short }
 
 // String returns the path and the query.
 func (c Chapter) String() string {
 	if c.Text != "" {
 		return c.formatSharedNotesLink()
 	}
-	path := Whole(c.Scenario)
+	path := WalkthroughPath(c.Scenario)
 	if c.Short {
 		path += "/" + ShortVersion
 	}
@@ -92,8 +92,8 @@ func (c Chapter) String() string {
 	}
 	var q queryPairs
 	for _, p := range slices.Backward(partTable) { // the scripts of a class expect the guess first
-		if p.writeWalk != nil {
-			q.addUnlessEmpty(p.Key.Key, p.writeWalk(c))
+		if p.writeWalkthrough != nil {
+			q.addUnlessEmpty(p.Key.Key, p.writeWalkthrough(c))
 		}
 	}
 	return path + withQuestionMark(q.String())
@@ -107,8 +107,8 @@ func (c Chapter) nameOrNumber() string {
 	return c.Name
 }
 
-// Whole returns the path of the page with all chapters.
-func Whole(s *engine.Scenario) string { return "/s/" + s.ID + "/walk" }
+// WalkthroughPath returns the path of the page with all chapters.
+func WalkthroughPath(s *engine.Scenario) string { return "/s/" + s.ID + "/walk" }
 
 // ParseChapter reads what [Chapter.String] prints, in any spelling. The error is a *Fault. It does
 // not check that the walkthrough has the chapter and the answer.
@@ -154,10 +154,10 @@ func (c *Chapter) readQuery(query string) error {
 	for pair := range strings.SplitSeq(query, "&") {
 		key, value, _ := strings.Cut(pair, "=")
 		p, ok := findQueryPart(key)
-		if !ok || p.readWalk == nil {
+		if !ok || p.readWalkthrough == nil {
 			return c.unreadableQueryError(pair)
 		}
-		if err := p.readWalk(c, value); err != nil {
+		if err := p.readWalkthrough(c, value); err != nil {
 			return err
 		}
 	}
@@ -174,7 +174,7 @@ func (c *Chapter) readStep(k string) error {
 	if err != nil || n < 0 || n > MaxEvents {
 		return malformedLinkError(c.Scenario, "k is the number of a step, not %s.", engine.Quote(k))
 	}
-	c.Way = true
+	c.HasStep = true
 	c.Step = n
 	return nil
 }
@@ -189,7 +189,7 @@ func (c *Chapter) readDigest(d string) error {
 
 // formatStep returns the value of k, or "" if the chapter is at its own step.
 func (c Chapter) formatStep() string {
-	if !c.Way {
+	if !c.HasStep {
 		return ""
 	}
 	return strconv.Itoa(c.Step)

@@ -30,8 +30,8 @@ func TestChapter(t *testing.T) {
 		if got.String() != c.want {
 			t.Errorf("ParseChapter(%s) = %s, want %s", c.link, got, c.want)
 		}
-		if want := strings.Contains(c.want, "/walk/"); got.Is() != want {
-			t.Errorf("ParseChapter(%s).Is() = %v, want %v", c.link, got.Is(), want)
+		if want := strings.Contains(c.want, "/walk/"); got.IsSet() != want {
+			t.Errorf("ParseChapter(%s).Is() = %v, want %v", c.link, got.IsSet(), want)
 		}
 	}
 	for link, says := range map[string]string{

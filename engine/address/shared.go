@@ -27,7 +27,7 @@ func (c Chapter) formatSharedNotesLink() string {
 	}
 	q.addUnlessEmpty("text", url.QueryEscape(c.Text))
 	q.addUnlessEmpty("k", c.formatStep())
-	return Whole(c.Scenario) + "/" + SharedNotes + withQuestionMark(q.String())
+	return WalkthroughPath(c.Scenario) + "/" + SharedNotes + withQuestionMark(q.String())
 }
 
 // NoteValue returns the note's number and the step as one value, such as "2.14", or "2" without a step. A button
@@ -56,6 +56,6 @@ func (c *Chapter) readSharedNotesQuery(query string) error {
 	if c.Step, err = strconv.Atoi(cmp.Or(step, values.Get("k"))); err != nil {
 		c.Step = 0 // the chapter is shown at its own step
 	}
-	c.Way = err == nil
+	c.HasStep = err == nil
 	return nil
 }

@@ -62,7 +62,7 @@ func (s *search) boundsBehindSafety(f *ExtendedRun, safe node, wantsWidest bool)
 		return condition{}
 	}
 	staysSafe := resultOrZero(func() bool { // beyond its bounds, a model may overflow
-		found, err := explore.FindHarm(s.ctx, f.Trace.Machine, s.newFailureQuery(node{refunded, safe.met}, 0))
+		found, err := explore.FindFailure(s.ctx, f.Trace.Machine, s.newFailureQuery(node{refunded, safe.met}, 0))
 		return err == nil && found.IsSafe
 	})
 	if staysSafe {

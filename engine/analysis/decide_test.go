@@ -37,7 +37,7 @@ func newOracle(setup engine.Setup, m engine.Machine) *oracle {
 }
 
 func (o *oracle) counts(v engine.Verdict) bool {
-	return !v.Unpromised && (o.only == "" || o.only == v.Property)
+	return !v.Optional && (o.only == "" || o.only == v.Property)
 }
 
 func (o *oracle) causesFailure(from, to engine.State) bool {

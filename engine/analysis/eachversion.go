@@ -88,7 +88,7 @@ func (b VersionResult) ownOutlook() Ending {
 
 // isUnpatchedProven reports whether a stored search shows that the unpatched version cannot fail in a's settings.
 func (a *Result) isUnpatchedProven() bool {
-	o := a.UnderRole(engine.SetupShipped).Outlook()
+	o := a.UnderRole(engine.SetupUnpatched).Outlook()
 	return o != nil && o.proof != nil && o.proof.isSetupSafe
 }
 
@@ -107,7 +107,7 @@ func (a *Result) newVersionResults(setups []engine.Setup, givesEndings bool) (g 
 		b.Panic = engine.Contain(func() { b.Of = consider(a.Under(setup)) })
 		g.Versions = append(g.Versions, b)
 	}
-	if unpatched := a.UnderRole(engine.SetupShipped); !g.GivesEndings && unpatched != nil && unpatched != g.Versions[0].Of {
+	if unpatched := a.UnderRole(engine.SetupUnpatched); !g.GivesEndings && unpatched != nil && unpatched != g.Versions[0].Of {
 		consider(unpatched)
 	}
 	return g, isOpen
@@ -156,7 +156,7 @@ func (g *VersionResults) ownBox() VersionResult {
 
 // boxSetups returns the setups of the boxes of a [VersionResults].
 func boxSetups(own engine.Setup) []engine.Setup {
-	unpatched, _ := compare.WithRole(own, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(own, engine.SetupUnpatched)
 	switch patched, hasPatch := compare.WithRole(own, engine.SetupPatched); {
 	case !hasPatch || patched == unpatched:
 		return []engine.Setup{own}
@@ -191,7 +191,7 @@ func (a *Result) isSettled() (isSettled, isPending bool) {
 func (g *VersionResults) endingOf(a *Result) Ending {
 	e := g.endingBesideOther(a)
 	e.Conclusion.IsRegression = false
-	unpatched := a.UnderRole(engine.SetupShipped)
+	unpatched := a.UnderRole(engine.SetupUnpatched)
 	if e.Outcome == Well && unpatched != nil && !unpatched.Extended.EndsBadly() {
 		return a.Extended.Ending(unpatched.Extended)
 	}

@@ -14,12 +14,12 @@ import (
 func checkVersions(t *testing.T, a *analysis.Result, counts map[any]int) {
 	t.Helper()
 	g := verdict.Of(a)
-	isHarmed := false
+	hasFailed := false
 	for _, box := range g.Versions {
 		if (box.Outlook == nil) != g.GivesEndings || box.IsPending || box.Conclusion.String() == "" {
 			t.Errorf("%s gives endings: %v, but has the box %+v", a.At, g.GivesEndings, box.Ending)
 		}
-		isHarmed = isHarmed || box.Of.Extended.End == analysis.Failed || box.Of.Extended.End == analysis.Healed
+		hasFailed = hasFailed || box.Of.Extended.End == analysis.Failed || box.Of.Extended.End == analysis.Healed
 	}
 	if g.GivesEndings {
 		counts["endings"]++
@@ -30,9 +30,9 @@ func checkVersions(t *testing.T, a *analysis.Result, counts map[any]int) {
 	}
 	o := g.Versions[slices.IndexFunc(g.Versions, func(b analysis.VersionResult) bool { return b.Of == a })].Outlook
 	counts["outlooks"]++
-	if isHarmed || (g.Counterexample != nil) != (o.Failure == analysis.FailurePossible) {
+	if hasFailed || (g.Counterexample != nil) != (o.Failure == analysis.FailurePossible) {
 		t.Fatalf("%s has the outlook %q, fails: %v, follows a counterexample: %v, want false and %v",
-			a.At, o.Failure, isHarmed, g.Counterexample != nil, o.Failure == analysis.FailurePossible)
+			a.At, o.Failure, hasFailed, g.Counterexample != nil, o.Failure == analysis.FailurePossible)
 	}
 	if g.Counterexample == nil {
 		return

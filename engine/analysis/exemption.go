@@ -18,13 +18,13 @@ type exemption struct{ step, property int }
 // findExemptions returns the latent defects of f that pages do not count. Such a defect is only on unpatched nodes,
 // and violates a property that is not required when all nodes are unpatched.
 func (f *ExtendedRun) findExemptions(replay Replayer) (all []exemption) {
-	unpatched, ok := compare.WithRole(f.Setup, engine.SetupShipped)
+	unpatched, ok := compare.WithRole(f.Setup, engine.SetupUnpatched)
 	if !ok || unpatched == f.Setup || f.MayUpgrade() {
 		return nil
 	}
 	for _, v := range replay(unpatched, nil).Steps[0].Verdicts {
 		property := f.propertyIndex(v.Property)
-		if !v.Unpromised || property < 0 || f.roles[property] != cause {
+		if !v.Optional || property < 0 || f.roles[property] != cause {
 			continue
 		}
 		for step := range f.Trace.Steps {
@@ -69,7 +69,7 @@ func withExemptions(t engine.Trace, exemptions []exemption) engine.Trace {
 		if x.step <= t.Len() {
 			step := &t.Steps[x.step]
 			step.Verdicts = slices.Clone(step.Verdicts)
-			step.Verdicts[x.property].Unpromised = true
+			step.Verdicts[x.property].Optional = true
 		}
 	}
 	return t
@@ -80,12 +80,12 @@ func withExemptions(t engine.Trace, exemptions []exemption) engine.Trace {
 func (f *ExtendedRun) applyExemptions(r *Run) {
 	if len(f.exemptions) > 0 {
 		r.Trace = withExemptions(r.Trace, f.exemptions)
-		r.firstViolated = compare.Breaks(r.Trace, "")
+		r.firstViolated = compare.FirstViolation(r.Trace, "")
 	}
 }
 
 // hasLatentDefect reports whether a step has a latent defect of property i: the property describes a cause, the step
 // violates it, and it is required at that step.
 func (f *ExtendedRun) hasLatentDefect(step, i int) bool {
-	return f.roles[i] == cause && f.isViolated(step, i) && !f.Trace.Steps[step].Verdicts[i].Unpromised
+	return f.roles[i] == cause && f.isViolated(step, i) && !f.Trace.Steps[step].Verdicts[i].Optional
 }

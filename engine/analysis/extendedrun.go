@@ -288,10 +288,10 @@ func (f *ExtendedRun) fateFromNextStep(step int) fate {
 func (f *ExtendedRun) setEndOutcome() {
 	own := f.steps[f.Own]
 	last := f.steps[f.Trace.Len()]
-	switch isHarmed := own.failure >= 0 || own.outcome == Decided; {
-	case isHarmed && last.outcome == Healed && !f.loopCausesFailure():
+	switch hasFailed := own.failure >= 0 || own.outcome == Decided; {
+	case hasFailed && last.outcome == Healed && !f.loopCausesFailure():
 		f.End = Healed
-	case isHarmed:
+	case hasFailed:
 		f.End = Failed
 	case last.failure >= 0 || last.outcome == Decided:
 		f.End = Open

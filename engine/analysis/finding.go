@@ -32,7 +32,7 @@ func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engin
 	}
 	property := engine.Verdict{
 		Property: cmp.Or(finding.Property, "finding"),
-		Title:    finding.Rule,
+		Title:    finding.Title,
 		Kind:     engine.KindAlways,
 		Outcome:  engine.Unknown,
 	}

@@ -16,7 +16,7 @@ const (
 	maxLastStates    = 200_000 // of a final, larger search of the unpatched version: see largersearch.go
 	maxLabelStates   = 10_000  // to find the next events that make a failure inevitable
 	maxBoundStates   = 2_000   // to find a bound of the model that may hide a failure
-	maxGuides        = 4       // known runs that are tried before the random ones
+	maxKnownRuns     = 4       // known runs that are tried before the random ones
 )
 
 // OutlookQuery identifies the search that an [Outlook] needs. It is comparable, and equal lookouts have
@@ -104,11 +104,11 @@ func (l OutlookQuery) search(ctx context.Context, whole explore.Result, usesAbst
 	}
 	s := newSearch(ctx, f, maxLabelStates)
 	q := s.newFailureQuery(l.from, l.ignored)
-	q.HasWay = l.hasCounterexample
+	q.HasCounterexample = l.hasCounterexample
 	isProven := f.isSetupProvenSafe(whole)
 	isAbstract := usesAbstraction && f.isAbstractionSafe()
 	if !l.hasCounterexample {
-		q.Guides = f.likelyHarmfulRuns(whole)
+		q.KnownRuns = f.likelyFailingRuns(whole)
 		if !isProven && !isAbstract {
 			q.Runs = maxOutlookRuns
 		}
@@ -116,13 +116,13 @@ func (l OutlookQuery) search(ctx context.Context, whole explore.Result, usesAbst
 			q.LastStates = maxLastStates
 		}
 	}
-	found, err := explore.FindHarm(ctx, f.Trace.Machine, q)
-	seen := &OutlookResult{path: counterexample{events: found.Way, property: found.Rule, isShortest: found.IsShortest}}
+	found, err := explore.FindFailure(ctx, f.Trace.Machine, q)
+	seen := &OutlookResult{path: counterexample{events: found.Counterexample, property: found.Property, isShortest: found.IsShortest}}
 	defer func() { seen.endingPanic = f.panics.first.Load() }()
 	if l.ignored != 0 {
 		return seen
 	}
-	if err != nil || found.Way == nil && !l.hasCounterexample {
+	if err != nil || found.Counterexample == nil && !l.hasCounterexample {
 		seen.isSetupSafe = isProven || isAbstract
 		seen.isSafe = found.IsSafe || seen.isSetupSafe
 		if found.IsSafe && !isProven {
@@ -136,7 +136,7 @@ func (l OutlookQuery) search(ctx context.Context, whole explore.Result, usesAbst
 	}
 	seen.labels = s.labelNextEvents(f, l.from, found.SafeAfter)
 	seen.after = map[engine.Event]Prospect{}
-	for prospect, events := range map[Prospect][]int{FailurePossible: found.HarmAfter, FailureImpossible: found.SafeAfter} {
+	for prospect, events := range map[Prospect][]int{FailurePossible: found.FailsAfter, FailureImpossible: found.SafeAfter} {
 		for _, e := range events {
 			seen.after[s.events[e].Event] = prospect
 		}
@@ -146,12 +146,12 @@ func (l OutlookQuery) search(ctx context.Context, whole explore.Result, usesAbst
 
 // newFailureQuery returns a query for a failure that is reachable from a node. Properties whose bit is set in ignored do
 // not count.
-func (s *search) newFailureQuery(from node, ignored uint64) explore.HarmQuery {
-	q := explore.HarmQuery{From: from.state, MaxStates: maxOutlookStates, UsedUp: s.describeExcuse}
-	counted := (s.harmful | s.progress&^from.met) &^ ignored
+func (s *search) newFailureQuery(from node, ignored uint64) explore.FailureQuery {
+	q := explore.FailureQuery{From: from.state, MaxStates: maxOutlookStates, UsedUp: s.describeExcuse}
+	counted := (s.failing | s.progress&^from.met) &^ ignored
 	for i := range s.model.roles {
 		if counted&(1<<i) != 0 {
-			q.Rules = append(q.Rules, i)
+			q.Properties = append(q.Properties, i)
 		}
 	}
 	return q
@@ -162,7 +162,7 @@ func (s *search) newFailureQuery(from node, ignored uint64) explore.HarmQuery {
 // skips the random runs. It still runs its own bounded search, because the stored one may be stale.
 func (f *ExtendedRun) isSetupProvenSafe(stored explore.Result) bool {
 	for i, a := range stored.Answers {
-		if f.roles[i] >= harmful && a.Verdict != engine.Holds {
+		if f.roles[i] >= failing && a.Verdict != engine.Holds {
 			return false
 		}
 	}
@@ -174,18 +174,18 @@ func (f *ExtendedRun) isSetupProvenSafe(stored explore.Result) bool {
 func (f *ExtendedRun) isAbstractionSafe() bool {
 	proof, ok := results.FindProof(f.Setup)
 	for i, v := range f.Trace.Steps[0].Verdicts {
-		ok = ok && (f.roles[i] < harmful || proof.Proves(v.Property))
+		ok = ok && (f.roles[i] < failing || proof.Proves(v.Property))
 	}
 	return ok
 }
 
-// likelyHarmfulRuns returns at most maxGuides runs that are likely to fail. First come the
+// likelyFailingRuns returns at most maxKnownRuns runs that are likely to fail. First come the
 // counterexamples of the given stored search of f's setup. Then come the report's run, and the
 // presets of that setup whose Headline names a property.
-func (f *ExtendedRun) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedule) {
+func (f *ExtendedRun) likelyFailingRuns(stored explore.Result) (all []engine.Schedule) {
 	s := f.Setup.Scenario()
 	for i, a := range stored.Answers {
-		if f.roles[i] >= harmful && a.Found() {
+		if f.roles[i] >= failing && a.Found() {
 			all = append(all, a.Schedule)
 		}
 	}
@@ -196,7 +196,7 @@ func (f *ExtendedRun) likelyHarmfulRuns(stored explore.Result) (all []engine.Sch
 			all = append(all, schedule)
 		}
 	}
-	return all[:min(len(all), maxGuides)]
+	return all[:min(len(all), maxKnownRuns)]
 }
 
 // labelNextEvents returns a [Label] for each event at the node from that causes a failure, makes one

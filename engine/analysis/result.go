@@ -232,7 +232,7 @@ func (a *Result) baselineRun() *ExtendedRun {
 		}
 		return other.Extended
 	}
-	unpatched := settled(engine.SetupShipped)
+	unpatched := settled(engine.SetupUnpatched)
 	if unpatched == nil || a.Extended.End != Well {
 		return unpatched
 	}
@@ -254,7 +254,7 @@ func (f *ExtendedRun) hasSameStates(other *ExtendedRun) bool {
 // minimal: no single component can be left out. It returns nil unless the run or its tail fails, some components have
 // the patch already, and patching the others helps.
 func (a *Result) MissingPatches() (components []string) {
-	unpatched := a.UnderRole(engine.SetupShipped)
+	unpatched := a.UnderRole(engine.SetupUnpatched)
 	patched := a.UnderRole(engine.SetupPatched)
 	causesFailure := a.Extended != nil && a.Extended.Marks.Failure >= 0
 	patchHelps := causesFailure && patched != nil && patched.Extended.passes()

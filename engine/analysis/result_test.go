@@ -67,7 +67,7 @@ func checkEnding(t *testing.T, a *analysis.Result, counts map[any]int) {
 	if causesFailure(a.At.Setup, a.At.Schedule) || a.At.Setup.Rejected() != "" || endsHalted(a.Extended) {
 		t.Errorf("%s ends %q, want no tick for a run that fails, halts or uses a rejected version", a.At, e)
 	}
-	unpatched := analysis.Extend(nil, a.UnderRole(engine.SetupShipped).At.Setup, a.At.Schedule)
+	unpatched := analysis.Extend(nil, a.UnderRole(engine.SetupUnpatched).At.Setup, a.At.Schedule)
 	sameState := func(x, y engine.Step) bool { return x.State == y.State }
 	if slices.EqualFunc(unpatched.Trace.Steps, a.Extended.Trace.Steps, sameState) && unpatched.End == analysis.Well {
 		t.Errorf("%s ends %s, but does the same as shipped", a.At, e)
@@ -140,7 +140,7 @@ func TestWhyNamesItsVersion(t *testing.T) {
 		allCapped + "&p=report":                        "unpatched",
 	} {
 		a := result(t, link)
-		if e := a.Explain(""); e.Of != a.UnderRole(engine.SetupShipped) || e.Version != want {
+		if e := a.Explain(""); e.Of != a.UnderRole(engine.SetupUnpatched) || e.Version != want {
 			t.Errorf("%s explains %s, and calls it %q, want the unpatched run and %q", link, e.Of.At, e.Version, want)
 		}
 	}

@@ -85,6 +85,6 @@ func (r *Run) newRunFromTrace(setup engine.Setup, trace engine.Trace) *Run {
 		raw:            trace,
 		presetProperty: r.presetProperty,
 		replay:         r.replay,
-		firstViolated:  compare.Breaks(judged, ""),
+		firstViolated:  compare.FirstViolation(judged, ""),
 	}
 }

@@ -114,7 +114,7 @@ func (r *Run) FirstViolation() (Violation, bool) {
 // MainViolation returns the violation at the first step that violates the property that the preset is
 // about, or else the earliest of any property. It returns false if there is none.
 func (r *Run) MainViolation() (Violation, bool) {
-	if step := compare.Breaks(r.Trace, r.presetProperty); step >= 0 {
+	if step := compare.FirstViolation(r.Trace, r.presetProperty); step >= 0 {
 		return r.ViolationAt(step)
 	}
 	return r.FirstViolation()

@@ -45,7 +45,7 @@ func (a *Result) Summarize(step int) summary {
 	s.Why = cmp.Or(s.Why, callDeclared(property.Cause, at))
 	s.Impact = cmp.Or(s.Impact, callDeclared(property.Effect, at))
 	s.Patch = cmp.Or(s.Patch, callDeclared(property.Patch, at))
-	if unpatched := a.UnderRole(engine.SetupShipped); unpatched != nil {
+	if unpatched := a.UnderRole(engine.SetupUnpatched); unpatched != nil {
 		s.FailsUnpatched = f.sharesFailure(s.Property, unpatched.Extended)
 	}
 	if patched := a.UnderRole(engine.SetupPatched); patched == a {
@@ -87,7 +87,7 @@ func (a *Result) fillFromReport(s *summary, property engine.RuleEnding) {
 // the same property for another reason: it applies an entry twice, where the bug skips the entry.
 func (a *Result) blamesUnpatchedCode(s summary) bool {
 	own := a.At.Setup
-	unpatched, hasVersions := compare.WithRole(own, engine.SetupShipped)
+	unpatched, hasVersions := compare.WithRole(own, engine.SetupUnpatched)
 	if !hasVersions || own == unpatched {
 		return true
 	}

@@ -13,7 +13,7 @@ type Relation int
 const (
 	NoAlternative Relation = iota
 	Patched                // the versions of the setup "patched"
-	Shipped                // the versions of the setup "shipped"
+	Unpatched              // the versions of the setup "shipped"
 	Defaults               // the scenario's default setup
 	NextGraph              // the next of several state graphs
 )
@@ -35,7 +35,7 @@ func Counterpart(of engine.Setup) Alternative {
 	if setup, ok := WithRole(of, engine.SetupPatched); ok && setup != of {
 		return Alternative{setup, Patched, "With the patch"}
 	}
-	if base := Baseline(of); base.Relation == Shipped {
+	if base := Baseline(of); base.Relation == Unpatched {
 		return base
 	}
 	if of.Scenario().Origin == engine.OriginGraph {
@@ -46,8 +46,8 @@ func Counterpart(of engine.Setup) Alternative {
 
 // Baseline returns a setup with the shipped versions, or the default setup if it has those already.
 func Baseline(of engine.Setup) Alternative {
-	if setup, ok := WithRole(of, engine.SetupShipped); ok && setup != of {
-		return Alternative{setup, Shipped, "Unpatched"}
+	if setup, ok := WithRole(of, engine.SetupUnpatched); ok && setup != of {
+		return Alternative{setup, Unpatched, "Unpatched"}
 	}
 	if setup := of.Scenario().Default(); setup != of {
 		return Alternative{setup, Defaults, "With every setting at its default"}

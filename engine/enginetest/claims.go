@@ -40,7 +40,7 @@ func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search claims.Searc
 	case !r.Met:
 		t.Errorf("%s\nexpected %s\ngot      %s\nif that is right, run go test -update in the scenario's folder", c.Text, c.Expected, r.Seen.Got)
 	case !r.Differs():
-		t.Errorf("%s\nthe counter, %s, comes out as the claim does: %s", c.Text, c.Counter, r.Counter.Got)
+		t.Errorf("%s\nthe counter, %s, comes out as the claim does: %s", c.Text, c.Control, r.Control.Got)
 	}
 }
 

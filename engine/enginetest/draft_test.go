@@ -14,7 +14,7 @@ import (
 	"interleave/scenarios/testdata/clustertest"
 )
 
-const shortWalk = `# A deleted key comes back
+const shortWalkthrough = `# A deleted key comes back
 
 ## The write arrives
 {{chapter write}}
@@ -30,7 +30,7 @@ func TestUnfinishedDraftPasses(t *testing.T) {
 	draft := clustertest.Tombstone()
 	draft.Standing = engine.Standing{Fixed: true, Release: "1.0"}
 	draft.Presets[0].Events = ""
-	draft.Stories = fstest.MapFS{"walk.txt": {Data: []byte(shortWalk)}}
+	draft.Stories = fstest.MapFS{"walk.txt": {Data: []byte(shortWalkthrough)}}
 	s := kit.Ready(draft)
 	Lint(t, s)
 	Walkthrough(t, s)
@@ -49,7 +49,7 @@ func TestDraftWithUnembeddedStoriesFails(t *testing.T) {
 	if err := os.Mkdir(filepath.Join(dir, "stories"), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(dir, "stories", "walk.txt"), []byte(shortWalk), 0o644); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, "stories", "walk.txt"), []byte(shortWalkthrough), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	program, err := os.Executable()

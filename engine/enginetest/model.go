@@ -139,19 +139,19 @@ func bugAndFixFaults(s *engine.Scenario) []string {
 		return []string{"the preset report has no Headline, so no property judges the patch: set it"}
 	}
 	found := declaredSetupResults(s)
-	broken := report.Headline
+	violated := report.Headline
 	has := func(verdict engine.Outcome) bool {
 		return slices.ContainsFunc(found, func(r explore.Result) bool {
-			a, ok := r.Answer(broken)
+			a, ok := r.Answer(violated)
 			return ok && a.Verdict == verdict
 		})
 	}
 	if !has(engine.Broken) && !has(engine.Unknown) {
-		return []string{fmt.Sprintf("no declared setup violates %s, the property that the preset report is about: a model that cannot fail shows nothing", engine.Quote(broken))}
+		return []string{fmt.Sprintf("no declared setup violates %s, the property that the preset report is about: a model that cannot fail shows nothing", engine.Quote(violated))}
 	}
 	idle := ""
 	for i, r := range found {
-		a, _ := r.Answer(broken)
+		a, _ := r.Answer(violated)
 		if a.Verdict == engine.Unknown {
 			return nil
 		}
@@ -164,9 +164,9 @@ func bugAndFixFaults(s *engine.Scenario) []string {
 		idle = s.Setups[i].Name
 	}
 	if idle != "" {
-		return []string{fmt.Sprintf("%s holds in %s, and so it would if nothing happened there: add an eventually- or a reachable-property that the fix meets", broken, idle)}
+		return []string{fmt.Sprintf("%s holds in %s, and so it would if nothing happened there: add an eventually- or a reachable-property that the fix meets", violated, idle)}
 	}
-	return []string{fmt.Sprintf("%s holds in no declared setup: add a version with the fix, and a setup of it", broken)}
+	return []string{fmt.Sprintf("%s holds in no declared setup: add a version with the fix, and a setup of it", violated)}
 }
 
 // mayShowProgress reports whether an answer is about a liveness or reachability property that is met, or is

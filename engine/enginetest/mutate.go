@@ -72,20 +72,20 @@ func hasEventOf[S comparable](model engine.Model[S], action string) bool {
 
 // searchSummary holds what a search shows of a model, in a form that can be compared.
 type searchSummary struct {
-	found  string
-	values uint64 // a sum over the states and where their events lead, in any order
-	broken bool   // something panics
+	found    string
+	values   uint64 // a sum over the states and where their events lead, in any order
+	violated bool   // something panics
 }
 
 func (s searchSummary) String() string {
-	if s.broken {
+	if s.violated {
 		return "something panics"
 	}
 	return fmt.Sprintf("%s (values %x)", s.found, s.values>>48)
 }
 
 func (m *Mutable[S]) summarizeSearch(model engine.Model[S]) (seen searchSummary) {
-	machine := engine.Compile(withRecoveredPanics(model, &seen.broken))
+	machine := engine.Compile(withRecoveredPanics(model, &seen.violated))
 	seen.found = Found(explore.Search(context.Background(), machine, explore.Options{MaxStates: m.MaxStates, Threads: 1}))
 	states, space := m.reachableStates(machine)
 	for n, from := range states[:space.Expanded()] {

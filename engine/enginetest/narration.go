@@ -59,7 +59,7 @@ func stripTermBrackets(text string) string {
 func quoteOnOneLine(text string) string { return engine.Quote(strings.Join(strings.Fields(text), " ")) }
 
 // checkNarration reports terms that do not exist, HTML, and values that are not shown.
-func (l *linter) checkNarration(p walkthrough.Part, on stageVocabulary) {
+func (l *linter) checkNarration(p walkthrough.Part, on diagramVocabulary) {
 	for _, m := range termForm.FindAllStringSubmatch(p.Text, -1) {
 		if _, ok := systems.Of(p.At.Scenario).Term(m[1]); !ok {
 			l.addFault(m[0], "the glossary has no [[%s]]: add it to the Glossary of the scenario's System, or write it without brackets", m[1])
@@ -87,7 +87,7 @@ func stripMarks(text string) string {
 
 // checkValuesAreShown reports the numbers and values of a sentence that the stage does not show,
 // and unknown names.
-func (l *linter) checkValuesAreShown(where, sentence string, on stageVocabulary) {
+func (l *linter) checkValuesAreShown(where, sentence string, on diagramVocabulary) {
 	for _, word := range wordForm.FindAllString(stripMarks(sentence), -1) {
 		at := sentence[max(0, strings.Index(sentence, word)):]
 		value := asCellValue(word)
@@ -114,15 +114,15 @@ func asCellValue(word string) string {
 	return strings.ReplaceAll(word, ",", "")
 }
 
-// stageVocabulary holds the words and values that a text may mention.
-type stageVocabulary struct {
+// diagramVocabulary holds the words and values that a text may mention.
+type diagramVocabulary struct {
 	shown map[string]bool // words on the stage, and in the cells that the text speaks of
 	names map[string]bool // words of all keys and values, and the components
 	all   []engine.Value
 }
 
-func newStageVocabulary(p walkthrough.Part) stageVocabulary {
-	on := stageVocabulary{shown: map[string]bool{}, names: map[string]bool{}, all: p.Values()}
+func newDiagramVocabulary(p walkthrough.Part) diagramVocabulary {
+	on := diagramVocabulary{shown: map[string]bool{}, names: map[string]bool{}, all: p.Values()}
 	cells, _ := p.Told()
 	for _, key := range cells {
 		if c, ok := p.Cell(key); ok {
@@ -148,12 +148,12 @@ func newStageVocabulary(p walkthrough.Part) stageVocabulary {
 			on.shown[term.Name] = true
 		}
 	}
-	addWords(on.shown, stageText(p))
+	addWords(on.shown, diagramText(p))
 	return on
 }
 
-// stageText returns all words on the stage of a part. Without a declared scene, it shows every cell.
-func stageText(p walkthrough.Part) string {
+// diagramText returns all words on the stage of a part. Without a declared scene, it shows every cell.
+func diagramText(p walkthrough.Part) string {
 	run := p.Trace()
 	var texts []string
 	if run.Len() > 0 {
@@ -182,14 +182,14 @@ func stageText(p walkthrough.Part) string {
 }
 
 // withWordsOf returns a copy that also allows the words of a text.
-func (on stageVocabulary) withWordsOf(text string) stageVocabulary {
+func (on diagramVocabulary) withWordsOf(text string) diagramVocabulary {
 	on.shown = maps.Clone(on.shown)
 	addWords(on.shown, text)
 	return on
 }
 
 // mergedWith returns a copy that also allows the words of a later state of the chapter.
-func (on stageVocabulary) mergedWith(later stageVocabulary) stageVocabulary {
+func (on diagramVocabulary) mergedWith(later diagramVocabulary) diagramVocabulary {
 	on.shown = maps.Clone(on.shown)
 	on.names = maps.Clone(on.names)
 	maps.Copy(on.shown, later.shown)
@@ -200,7 +200,7 @@ func (on stageVocabulary) mergedWith(later stageVocabulary) stageVocabulary {
 
 // hintAtCellsWith names the cells that have a value, such as " (it is in om1/applied)". It returns
 // "" if there are none, or too many.
-func (on stageVocabulary) hintAtCellsWith(value string) string {
+func (on diagramVocabulary) hintAtCellsWith(value string) string {
 	var keys []string
 	for _, v := range on.all {
 		if v.Value == value {

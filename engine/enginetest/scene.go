@@ -116,7 +116,7 @@ func (c *sceneChecker) check(run engine.Trace, n int) error {
 	}
 	c.layout = layout
 	view := run.View(n)
-	if err := cmp.Or(checkHarmMatchesVerdicts(drawing, run.Steps[n].Verdicts), checkTimeline(c.setup.Scenario(), run, n)); err != nil {
+	if err := cmp.Or(checkFailureMatchesVerdicts(drawing, run.Steps[n].Verdicts), checkTimeline(c.setup.Scenario(), run, n)); err != nil {
 		return err
 	}
 	if err := checkKeyEvent(drawing, run.KeyEvent(n)); err != nil {
@@ -239,18 +239,18 @@ func describeLayoutChange(before, after []layoutPart) string {
 	return "the places are in another order"
 }
 
-// checkHarmMatchesVerdicts returns an error if a scene marks a harm or a cause while no rule is
+// checkFailureMatchesVerdicts returns an error if a scene marks a harm or a cause while no rule is
 // broken, or marks no harm while one is. A broken rule needs no flag if it names a cell that the
 // scene shows, because the stage marks that.
-func checkHarmMatchesVerdicts(drawing scene.Scene, verdicts []engine.Verdict) error {
-	broken := slices.DeleteFunc(slices.Clone(verdicts), func(v engine.Verdict) bool { return !v.Defect() })
-	switch hasHarm := drawing.HasFlag(scene.Harm); {
-	case len(broken) == 0 && (hasHarm || drawing.HasFlag(scene.Cause)):
+func checkFailureMatchesVerdicts(drawing scene.Scene, verdicts []engine.Verdict) error {
+	violated := slices.DeleteFunc(slices.Clone(verdicts), func(v engine.Verdict) bool { return !v.Defect() })
+	switch hasFailure := drawing.HasFlag(scene.Harm); {
+	case len(violated) == 0 && (hasFailure || drawing.HasFlag(scene.Cause)):
 		return fmt.Errorf("the scene marks a failure or a cause, but no property is violated")
-	case len(broken) == 0 || hasHarm:
+	case len(violated) == 0 || hasFailure:
 		return nil
 	}
-	for _, v := range broken {
+	for _, v := range violated {
 		for _, node := range drawing.Nodes {
 			for _, place := range node.Places {
 				if slices.ContainsFunc(place.AllCells(), func(key string) bool { return slices.Contains(v.Cells, key) }) {
@@ -259,7 +259,7 @@ func checkHarmMatchesVerdicts(drawing scene.Scene, verdicts []engine.Verdict) er
 			}
 		}
 	}
-	return fmt.Errorf("%s is violated, but the scene marks no failure and shows none of the cells %v", broken[0].Property, broken[0].Cells)
+	return fmt.Errorf("%s is violated, but the scene marks no failure and shows none of the cells %v", violated[0].Property, violated[0].Cells)
 }
 
 func (c *sceneChecker) checkPlace(node scene.Node, place scene.Place, view engine.View, ids map[string]bool) error {

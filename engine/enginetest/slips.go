@@ -64,13 +64,13 @@ func declaredSetups(s *engine.Scenario) []engine.Setup {
 // unknownNameFaults describes each rule and each component that a scenario names and does not have.
 // It sees the names that the model uses on the presets, and on a random run of each setup.
 func unknownNameFaults(s *engine.Scenario) []string {
-	used := usedNames{rules: map[string]string{s.FixRule: "FixRule"}, components: map[string]string{}}
+	used := usedNames{properties: map[string]string{s.FixRule: "FixRule"}, components: map[string]string{}}
 	for _, c := range s.Challenges {
-		used.rules[c.Property] = "the challenge " + c.Name
-		used.rules[c.Completes] = "the challenge " + c.Name
+		used.properties[c.Property] = "the challenge " + c.Name
+		used.properties[c.Completes] = "the challenge " + c.Name
 	}
-	if rule := s.FirstTask.Property; rule != "" {
-		used.rules[rule] = "FirstTask"
+	if property := s.FirstTask.Property; property != "" {
+		used.properties[property] = "FirstTask"
 	}
 	for _, p := range s.Presets {
 		if setup, schedule, err := s.Preset(p.Name); err == nil {
@@ -86,14 +86,14 @@ func unknownNameFaults(s *engine.Scenario) []string {
 	for _, c := range s.Components {
 		components = append(components, c.Key)
 	}
-	ruleFaults := undeclaredNameFaults("rule", used.rules, ruleNames(s, used.rules))
+	propertyFaults := undeclaredNameFaults("rule", used.properties, propertyNames(s, used.properties))
 	componentFaults := undeclaredNameFaults("component", used.components, components)
-	return append(ruleFaults, componentFaults...)
+	return append(propertyFaults, componentFaults...)
 }
 
 // usedNames maps each name of a property or a component to one of its users, such as "FixRule", for error
 // messages.
-type usedNames struct{ rules, components map[string]string }
+type usedNames struct{ properties, components map[string]string }
 
 func (used usedNames) collectFromRun(run engine.Trace) {
 	drawer, draws := run.Machine.(engine.Drawer)
@@ -116,7 +116,7 @@ func (used usedNames) collectFromRun(run engine.Trace) {
 		if n > 0 && step.Happened() {
 			c.Event = string(run.Event(n).Event)
 		}
-		c.Asked = func(rule string) { used.rules[rule] = "the Scene" }
+		c.Asked = func(property string) { used.properties[property] = "the Scene" }
 		for _, v := range step.Verdicts {
 			if v.Defect() {
 				c.Broken = append(c.Broken, v.Property)
@@ -145,10 +145,10 @@ func undeclaredNameFaults(kind string, used map[string]string, known []string) (
 	return faults
 }
 
-// ruleNames returns the names of the properties in a scenario's setups. It begins with the declared setups. It
+// propertyNames returns the names of the properties in a scenario's setups. It begins with the declared setups. It
 // then tries setups that differ in one choice, in two choices and so on, until it has found all wanted names
 // or has tried 4,096 setups.
-func ruleNames(s *engine.Scenario, wanted map[string]string) (names []string) {
+func propertyNames(s *engine.Scenario, wanted map[string]string) (names []string) {
 	const maxSetups = 4096
 	queue := declaredSetups(s)
 	seen := map[engine.Setup]bool{}
@@ -172,9 +172,9 @@ func ruleNames(s *engine.Scenario, wanted map[string]string) (names []string) {
 }
 
 // headlineFault returns a message if the preset's Headline is not among the given properties, or else "".
-func headlineFault(p engine.Preset, rules []engine.Verdict) string {
+func headlineFault(p engine.Preset, properties []engine.Verdict) string {
 	var names []string
-	for _, v := range rules {
+	for _, v := range properties {
 		names = append(names, v.Property)
 	}
 	if slices.Contains(names, p.Headline) {

@@ -46,7 +46,7 @@ func untriedActionWarnings(s *engine.Scenario) (warnings []string) {
 // unembeddedFiles returns the files of a report's folder whose text the scenario lacks.
 func unembeddedFiles(folder fs.FS, s *engine.Scenario) (names []string) {
 	for name, text := range map[string]string{
-		"answer.txt": s.Answer, "claims.txt": s.Ledger, "compared.txt": s.Compared, "mutants.txt": s.Mutants,
+		"answer.txt": s.Answer, "claims.txt": s.ClaimsText, "compared.txt": s.Compared, "mutants.txt": s.Mutants,
 		"verdicts.txt": s.Verdicts, "verdicts-report.txt": s.ReportVerdicts, "verdicts-abstract.txt": s.AbstractVerdicts,
 	} {
 		if onDisk, _ := fs.ReadFile(folder, name); len(onDisk) > 0 && text == "" {

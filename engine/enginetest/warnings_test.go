@@ -12,7 +12,7 @@ import (
 func TestUnembeddedFiles(t *testing.T) {
 	text := &fstest.MapFile{Data: []byte("x")}
 	folder := fstest.MapFS{"verdicts.txt": text, "mutants.txt": text, "claims.txt": text, "answer.txt": {}, "other.txt": text}
-	if got := unembeddedFiles(folder, &engine.Scenario{Ledger: "x"}); !slices.Equal(got, []string{"mutants.txt", "verdicts.txt"}) {
+	if got := unembeddedFiles(folder, &engine.Scenario{ClaimsText: "x"}); !slices.Equal(got, []string{"mutants.txt", "verdicts.txt"}) {
 		t.Errorf("unembeddedFiles = %q, want mutants.txt and verdicts.txt", got)
 	}
 }

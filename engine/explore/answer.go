@@ -47,7 +47,7 @@ func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Re
 		}
 		if r.Ended == before {
 			r.Ended = results[i].Ended
-			r.Bound = results[i].Bound
+			r.Limit = results[i].Limit
 		}
 	}
 }

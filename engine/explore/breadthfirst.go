@@ -27,7 +27,7 @@ type breadthFirst struct {
 	depth        int // the depth of the last level that has states
 
 	progress func(Progress)
-	rules    []engine.Verdict // the rules that a progress report may name as broken
+	names    []engine.Verdict // the rules that a progress report may name as broken
 	began    time.Time
 	reported time.Time
 
@@ -106,18 +106,18 @@ func (b *breadthFirst) reportProgress() {
 		Left:     left,
 		Elapsed:  now.Sub(b.began),
 		Bytes:    b.total.Bytes,
-		Broken:   b.brokenRules(),
+		Violated: b.violatedProperties(),
 		Widest:   b.mostVariedField(found),
 	})
 }
 
-// brokenRules returns the names of the promised always-properties broken so far, separated by
+// violatedProperties returns the names of the promised always-properties broken so far, separated by
 // commas.
-func (b *breadthFirst) brokenRules() string {
+func (b *breadthFirst) violatedProperties() string {
 	var names []string
-	for i, rule := range b.rules {
-		if rule.Kind == engine.KindAlways && !rule.Unpromised && b.total.Properties[i].States > 0 {
-			names = append(names, rule.Property)
+	for i, property := range b.names {
+		if property.Kind == engine.KindAlways && !property.Optional && b.total.Properties[i].States > 0 {
+			names = append(names, property.Property)
 		}
 	}
 	return strings.Join(names, ", ")

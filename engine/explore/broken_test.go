@@ -11,9 +11,9 @@ import (
 	"interleave/engine/explore"
 )
 
-// TestProgressHasBrokenRules counts to 9, with time for a report at each step. The search is
+// TestProgressHasViolatedProperties counts to 9, with time for a report at each step. The search is
 // stopped when it reports the rule that breaks at 3.
-func TestProgressHasBrokenRules(t *testing.T) {
+func TestProgressHasViolatedProperties(t *testing.T) {
 	below := func(name string, limit int8) engine.Property[int8] {
 		return engine.Always(name, name, func(n *int8) (why engine.Reason) {
 			if *n >= limit {
@@ -22,10 +22,10 @@ func TestProgressHasBrokenRules(t *testing.T) {
 			return why
 		})
 	}
-	unpromised := below("unpromised", 1)
-	unpromised.Unpromised = true
+	optional := below("unpromised", 1)
+	optional.Unpromised = true
 	m := engine.Compile(engine.Model[int8]{
-		Properties: []engine.Property[int8]{unpromised, below("low", 3), below("high", 9)},
+		Properties: []engine.Property[int8]{optional, below("low", 3), below("high", 9)},
 		Actions: []engine.Action[int8]{{
 			Name: "up", Key: "u", Each: engine.Each([]engine.Arg{{Name: "n", Short: "1"}}),
 			Unless: func(*int8, engine.At) engine.Reason { return engine.Reason{} },
@@ -41,12 +41,12 @@ func TestProgressHasBrokenRules(t *testing.T) {
 		var last explore.Progress
 		r := explore.Search(ctx, m, explore.Options{Threads: 1, Progress: func(now explore.Progress) {
 			last = now
-			if now.Broken != "" {
+			if now.Violated != "" {
 				cancel()
 			}
 		}})
-		if last.Broken != "low" || last.Depth != 3 {
-			t.Errorf("the last progress report has Broken = %q at depth %d, want low at depth 3", last.Broken, last.Depth)
+		if last.Violated != "low" || last.Depth != 3 {
+			t.Errorf("the last progress report has Broken = %q at depth %d, want low at depth 3", last.Violated, last.Depth)
 		}
 		if last.Bytes == 0 {
 			t.Error("the last progress report has Bytes = 0, want the memory in use")

@@ -16,7 +16,7 @@ func TestEndedAsSearched(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := drawn(t)
 		for i, a := range Search(context.Background(), m, Options{}).Answers {
-			if a.Kind == engine.KindEventually && a.Found() && !brokenAtTheEnd(m, a.Schedule, i) {
+			if a.Kind == engine.KindEventually && a.Found() && !violatedAtTheEnd(m, a.Schedule, i) {
 				t.Fatalf("the counterexample of %s, %v, is not broken at its end", a.Name, a.Schedule)
 			}
 		}
@@ -25,7 +25,7 @@ func TestEndedAsSearched(t *testing.T) {
 			if v.Kind != engine.KindEventually {
 				continue
 			}
-			got := brokenAtTheEnd(m, run, i)
+			got := violatedAtTheEnd(m, run, i)
 			if want := isCounterexample(m, run, i); got != want {
 				t.Fatalf("%s is broken at the end of %v: %v, want %v", v.Property, run, got, want)
 			}
@@ -33,7 +33,7 @@ func TestEndedAsSearched(t *testing.T) {
 	})
 }
 
-func brokenAtTheEnd(m engine.Machine, run engine.Schedule, property int) bool {
+func violatedAtTheEnd(m engine.Machine, run engine.Schedule, property int) bool {
 	t := engine.Replay(m, run).Ended()
 	return t.Steps[t.Len()].Verdicts[property].Outcome == engine.Broken
 }
@@ -80,18 +80,18 @@ func TestShortenEnded(t *testing.T) {
 				continue
 			}
 			short, err := Shorten(context.Background(), m, run, v.Property, Options{})
-			if broken := brokenAtTheEnd(m, run, i); broken != (err == nil) {
+			if violated := violatedAtTheEnd(m, run, i); violated != (err == nil) {
 				t.Fatalf("%v violates %s: %v, and Shorten has the error %v, want an error exactly without a violation",
-					run, v.Property, broken, err)
+					run, v.Property, violated, err)
 			}
 			if err != nil {
 				continue
 			}
-			if !brokenAtTheEnd(m, short.Schedule, i) || short.Shortest != nil && !brokenAtTheEnd(m, short.Shortest, i) {
+			if !violatedAtTheEnd(m, short.Schedule, i) || short.Shortest != nil && !violatedAtTheEnd(m, short.Shortest, i) {
 				t.Fatalf("%v is shortened to %+v, which does not break %s", run, short, v.Property)
 			}
 			for n := range short.Schedule {
-				if brokenAtTheEnd(m, slices.Delete(slices.Clone(short.Schedule), n, n+1), i) {
+				if violatedAtTheEnd(m, slices.Delete(slices.Clone(short.Schedule), n, n+1), i) {
 					t.Fatalf("%v still violates %s without event %d, want a minimal schedule", short.Schedule, v.Property, n)
 				}
 			}

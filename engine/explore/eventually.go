@@ -27,7 +27,7 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 	g := subgraphOfUnmetProperty(s, property)
 	if s.space.Bytes()+livenessBytesPerState*int64(r.States) > s.options.MaxMemory {
 		r.Ended = Bounded
-		r.Bound = BoundMemory
+		r.Limit = MemoryLimit
 		return
 	}
 	stop, ok := g.collectStates(ctx)
@@ -52,17 +52,17 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 	case cycle == nil:
 		s.setStopCounterexample(g, stop, a)
 	default:
-		way := g.pathTo(int(cycle.entry))
+		path := g.pathTo(int(cycle.entry))
 		loop := cycle.fairCycle()
-		if stop >= 0 && len(g.pathTo(stop)) <= len(way)+len(loop) {
+		if stop >= 0 && len(g.pathTo(stop)) <= len(path)+len(loop) {
 			s.setStopCounterexample(g, stop, a)
 			return
 		}
 		a.Verdict = engine.Broken
-		a.Schedule = s.toSchedule(append(way, loop...))
+		a.Schedule = s.toSchedule(append(path, loop...))
 		a.Reason = s.violationReasonAt(int(cycle.entry), property)
 		a.Finish = engine.Loop
-		a.Loop = len(way)
+		a.Loop = len(path)
 	}
 }
 

@@ -12,8 +12,8 @@ const shorteningSteps = 400_000
 
 // answerFromShortestRun fills in a with the number of random runs that break or meet a rule, and
 // the shortest schedule that it can make from the ones kept. If there are none, a stays unknown.
-func (s *simulation) answerFromShortestRun(rule int, a *Answer) {
-	found := s.total.rules[rule]
+func (s *simulation) answerFromShortestRun(property int, a *Answer) {
+	found := s.total.properties[property]
 	a.Runs = found.runs
 	if a.Runs == 0 {
 		return
@@ -21,13 +21,13 @@ func (s *simulation) answerFromShortestRun(rule int, a *Answer) {
 	var best []int
 	var tail int
 	w := s.newWalker()
-	w.watched = []int{rule}
+	w.watched = []int{property}
 	for i, e := range found.examples {
 		w.randomRun(s.options.Seed, e.run, s.options.MaxDepth)
-		if w.decidedAt[rule] != e.steps {
+		if w.decidedAt[property] != e.steps {
 			panic(nondeterminismPanic())
 		}
-		if f := engine.Contain(func() { w.shortenRun(rule) }); f != nil { // shortening tries new runs, which may panic
+		if f := engine.Contain(func() { w.shortenRun(property) }); f != nil { // shortening tries new runs, which may panic
 			panic(s.locatePanicByReplay(f, w.events))
 		}
 		if i == 0 || len(w.events) < len(best) {
@@ -36,31 +36,31 @@ func (s *simulation) answerFromShortestRun(rule int, a *Answer) {
 		}
 	}
 	s.replayAndAudit(best, map[int]bool{})
-	s.confirmByReplay(s.toSchedule(best), tail, rule, a)
+	s.confirmByReplay(s.toSchedule(best), tail, property, a)
 }
 
 // shortenRun removes events from the walker's run as long as it still breaks or meets the rule, and
 // leaves the result in the walker. For an eventually-property, each attempt gets a new tail.
-func (w *walker) shortenRun(rule int) {
-	needed := w.decidedAt[rule]
-	if w.rules[rule].Kind == engine.KindEventually {
+func (w *walker) shortenRun(property int) {
+	needed := w.decidedAt[property]
+	if w.properties[property].Kind == engine.KindEventually {
 		needed = w.tailStart
 	}
-	t := trimmer{budget: shorteningSteps}
+	t := trimmer{eventsLeft: shorteningSteps}
 	t.try = func(events []int) ([]int, bool) {
-		w.replayUntilDecided(events, rule)
-		t.budget -= len(w.events) - w.tailStart
-		return slices.Clone(w.events[:w.tailStart]), w.decidedAt[rule] != undecided
+		w.replayUntilDecided(events, property)
+		t.eventsLeft -= len(w.events) - w.tailStart
+		return slices.Clone(w.events[:w.tailStart]), w.decidedAt[property] != undecided
 	}
-	w.replayUntilDecided(t.removePairs(t.minimize(slices.Clone(w.events[:needed]))), rule)
+	w.replayUntilDecided(t.removePairs(t.minimize(slices.Clone(w.events[:needed]))), property)
 }
 
 // replayUntilDecided replays events, skipping disabled ones, until the rule is broken or met. For
 // an eventually-property it then adds the tail.
-func (w *walker) replayUntilDecided(events []int, rule int) {
+func (w *walker) replayUntilDecided(events []int, property int) {
 	w.reset()
 	for _, event := range events {
-		if w.decidedAt[rule] != undecided {
+		if w.decidedAt[property] != undecided {
 			break
 		}
 		if w.cursor.Allows(event) {
@@ -68,7 +68,7 @@ func (w *walker) replayUntilDecided(events []int, rule int) {
 		}
 	}
 	w.tailStart = len(w.events)
-	if w.rules[rule].Kind == engine.KindEventually {
+	if w.properties[property].Kind == engine.KindEventually {
 		w.runTail()
 	}
 }
@@ -76,7 +76,7 @@ func (w *walker) replayUntilDecided(events []int, rule int) {
 // confirmByReplay replays schedule with [engine.Replay], as pages do, and sets a's verdict,
 // schedule and reason for the given rule. The tail, which begins at step tail, is cut where its
 // loop first closes. It panics if the replay does not break or meet the rule.
-func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, rule int, a *Answer) {
+func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, property int, a *Answer) {
 	trace := engine.Replay(s.machine, schedule)
 	seen := map[engine.State]bool{}
 	for n, step := range trace.Steps {
@@ -88,10 +88,10 @@ func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, rule int, a
 			continue
 		}
 		run := engine.Trace{Machine: s.machine, Steps: trace.Steps[:n+1]}
-		if outcome := run.Ended().Steps[n].Verdicts[rule].Outcome; outcome == engine.Broken || outcome == engine.Reached {
+		if outcome := run.Ended().Steps[n].Verdicts[property].Outcome; outcome == engine.Broken || outcome == engine.Reached {
 			a.Verdict = outcome
 			a.Schedule = schedule[:n]
-			a.Reason = step.Verdicts[rule].Reason
+			a.Reason = step.Verdicts[property].Reason
 			if a.Kind == engine.KindEventually {
 				a.Finish, a.Loop = run.Finish()
 			}

@@ -39,7 +39,7 @@ func TestFindLimits(t *testing.T) {
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	type outcome struct {
-		Bound   explore.Bound
+		Bound   explore.Limit
 		States  int
 		Within  int
 		Verdict engine.Outcome
@@ -53,30 +53,30 @@ func TestFindLimits(t *testing.T) {
 		{
 			name: "no limit",
 			ctx:  t.Context(),
-			want: outcome{Bound: explore.NoBound, States: 5476, Within: 28, Verdict: engine.NotReached},
+			want: outcome{Bound: explore.NoLimit, States: 5476, Within: 28, Verdict: engine.NotReached},
 		},
 		{
 			name:    "at most 1,000 states",
 			ctx:     t.Context(),
 			options: explore.Options{MaxStates: 1000},
-			want:    outcome{Bound: explore.BoundStates, States: 1000, Within: 9, Verdict: engine.Unknown},
+			want:    outcome{Bound: explore.StateLimit, States: 1000, Within: 9, Verdict: engine.Unknown},
 		},
 		{
 			name:    "at most 3 steps",
 			ctx:     t.Context(),
 			options: explore.Options{MaxDepth: 3},
-			want:    outcome{Bound: explore.BoundDepth, States: 20, Within: 3, Verdict: engine.Unknown},
+			want:    outcome{Bound: explore.DepthLimit, States: 20, Within: 3, Verdict: engine.Unknown},
 		},
 		{
 			name: "cancelled",
 			ctx:  ended,
-			want: outcome{Bound: explore.NoBound, States: 0, Within: -1, Verdict: engine.Unknown},
+			want: outcome{Bound: explore.NoLimit, States: 0, Within: -1, Verdict: engine.Unknown},
 		},
 	} {
 		for _, threads := range []int{1, 3} {
 			c.options.Threads = threads
 			r := explore.Find(c.ctx, build(t, "hdds-17458", "shipped"), c.options, func(engine.State) bool { return false })
-			got := outcome{Bound: r.Bound, States: r.States, Within: r.Within, Verdict: r.Answers[0].Verdict}
+			got := outcome{Bound: r.Limit, States: r.States, Within: r.Within, Verdict: r.Answers[0].Verdict}
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Errorf("%s, %d threads: Find mismatch (-want +got):\n%s", c.name, threads, diff)
 			}

@@ -54,8 +54,8 @@ func TestLargeCancel(t *testing.T) {
 // TestLargeTimeout checks that a search names the time as the limit that has ended it.
 func TestLargeTimeout(t *testing.T) {
 	r := explore.Search(t.Context(), newSnapdel(3, 8).machine(), explore.Options{Timeout: 300 * time.Millisecond})
-	if r.Ended != explore.Bounded || r.Bound != explore.BoundTime {
-		t.Errorf("a search with a timeout has Ended = %q, Bound = %q, want %q, %q", r.Ended, r.Bound, explore.Bounded, explore.BoundTime)
+	if r.Ended != explore.Bounded || r.Limit != explore.TimeLimit {
+		t.Errorf("a search with a timeout has Ended = %q, Bound = %q, want %q, %q", r.Ended, r.Limit, explore.Bounded, explore.TimeLimit)
 	}
 }
 

@@ -52,12 +52,12 @@ func (c *component) shortestPathTo(from uint32, wanted func(event int, to uint32
 				continue
 			}
 			if wanted(enabled[k], to) {
-				way := []edge{{enabled[k], to}}
+				path := []edge{{enabled[k], to}}
 				for ; queue[i].before >= 0; i = queue[i].before {
-					way = append(way, queue[i].edge)
+					path = append(path, queue[i].edge)
 				}
-				slices.Reverse(way)
-				return way
+				slices.Reverse(path)
+				return path
 			}
 			if !seen[to] {
 				seen[to] = true

@@ -17,10 +17,10 @@ type Progress struct {
 	Frontier int // states that are found but not expanded
 	// Left estimates the states still to be expanded, assuming that levels keep shrinking at the
 	// latest rate. It is -1 if the last level did not shrink.
-	Left    int
-	Elapsed time.Duration
-	Bytes   int64  // memory of the states, their index and their edges
-	Broken  string // names of the promised rules that some state breaks so far, with ", " between them
+	Left     int
+	Elapsed  time.Duration
+	Bytes    int64  // memory of the states, their index and their edges
+	Violated string // names of the promised rules that some state breaks so far, with ", " between them
 
 	Widest engine.Spread // the field with the most values so far, with Options.Survey
 

@@ -24,7 +24,7 @@ func (r Result) Summary() string {
 	case r.Ended == Cancelled:
 		return found + "; cancelled, not complete"
 	}
-	return found + "; stopped by the limit on " + string(r.Bound) + ", not complete"
+	return found + "; stopped by the limit on " + string(r.Limit) + ", not complete"
 }
 
 // Sentence returns the text shown beside the verdict of a, one of r's answers, such as "always true
@@ -106,7 +106,7 @@ func (r Result) describeUnknown(kind engine.Kind) string {
 // or the user stopped the search after at least one step. Otherwise it returns "", and always for
 // an eventually-property, about which a depth proves nothing.
 func (r Result) depthCoveredText(kind engine.Kind) string {
-	stopped := r.Bound == BoundTime || r.Bound == BoundMemory || r.Ended == Cancelled
+	stopped := r.Limit == TimeLimit || r.Limit == MemoryLimit || r.Ended == Cancelled
 	if !stopped || kind == engine.KindEventually || r.Within < 1 {
 		return ""
 	}
@@ -118,11 +118,11 @@ func (r Result) depthCoveredText(kind engine.Kind) string {
 func (r Result) limitText() string {
 	states := States(r.States)
 	switch {
-	case r.Bound == BoundDepth:
+	case r.Limit == DepthLimit:
 		return "within " + Steps(r.Within)
-	case r.Bound == BoundTime:
+	case r.Limit == TimeLimit:
 		return "in time: " + states + " found"
-	case r.Bound == BoundMemory:
+	case r.Limit == MemoryLimit:
 		return "within the memory allowed: " + states + " found"
 	case r.Panic != nil:
 		return "before the model failed: " + states + " found"

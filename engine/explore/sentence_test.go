@@ -10,7 +10,7 @@ import (
 func TestSentences(t *testing.T) {
 	all := explore.Result{States: 7396, Transitions: 26316, Depth: 28, Ends: 1, Ended: explore.Exhausted, Complete: true}
 	cut := explore.Result{States: 1, Ended: explore.Cancelled}
-	late := explore.Result{States: 900, Depth: 29, Within: 28, Ended: explore.Bounded, Bound: explore.BoundTime}
+	late := explore.Result{States: 900, Depth: 29, Within: 28, Ended: explore.Bounded, Limit: explore.TimeLimit}
 	way := make(engine.Schedule, 3)
 	for _, c := range []struct {
 		result explore.Result

@@ -35,7 +35,7 @@ func (r Result) simulationSummary() string {
 	switch {
 	case r.Ended == Cancelled:
 		text += "; cancelled"
-	case r.Bound == BoundTime:
+	case r.Limit == TimeLimit:
 		text += "; stopped by the limit on time"
 	}
 	return text
@@ -62,12 +62,12 @@ func (r Result) simulationSentence(a Answer) string {
 	case a.Kind != engine.KindEventually:
 		return "not violated in " + RandomRuns(s.Runs)
 	}
-	sentence := "not violated in " + RandomRuns(s.Runs-s.Unsettled-s.OutOfBudget)
+	sentence := "not violated in " + RandomRuns(s.Runs-s.Unsettled-s.AtBound)
 	if s.Unsettled > 0 {
 		sentence += fmt.Sprintf("; %s more did not come to an end", Number(s.Unsettled))
 	}
-	if s.OutOfBudget > 0 {
-		sentence += fmt.Sprintf("; %s more reached a bound of the model", Number(s.OutOfBudget))
+	if s.AtBound > 0 {
+		sentence += fmt.Sprintf("; %s more reached a bound of the model", Number(s.AtBound))
 	}
 	return sentence
 }

@@ -64,7 +64,7 @@ func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, pr
 	if a.Found() && len(a.Schedule) < len(events) {
 		short.Shortest = a.Schedule
 	}
-	short.Least = !a.Found() && (r.Complete || r.Bound == BoundDepth)
+	short.Least = !a.Found() && (r.Complete || r.Limit == DepthLimit)
 	return short, nil
 }
 

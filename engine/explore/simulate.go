@@ -60,9 +60,9 @@ type Simulation struct {
 	// Unsettled counts the runs whose tail reached its length limit before it rested or looped.
 	// They say nothing about eventually-properties.
 	Unsettled int
-	// OutOfBudget counts the runs that missed an eventually-property, but are excused by a used-up
+	// AtBound counts the runs that missed an eventually-property, but are excused by a used-up
 	// budget of the model.
-	OutOfBudget int
+	AtBound int
 }
 
 // Simulate makes random runs of a machine, and judges every property on each. A run has up to
@@ -83,7 +83,7 @@ func Simulate(ctx context.Context, m engine.Machine, o SimulationOptions) (r Res
 	}
 	s := &simulation{machine: m, options: o, began: time.Now()}
 	if f := engine.Contain(func() { r = s.run(ctx) }); f != nil {
-		r = s.baseResult(Failed, NoBound)
+		r = s.baseResult(Failed, NoLimit)
 		r.Panic = f
 	}
 	return r
@@ -91,10 +91,10 @@ func Simulate(ctx context.Context, m engine.Machine, o SimulationOptions) (r Res
 
 // A simulation holds the state of [Simulate].
 type simulation struct {
-	machine engine.Machine // starts where the runs do
-	options SimulationOptions
-	rules   []engine.Verdict // the verdicts in the first state
-	began   time.Time
+	machine    engine.Machine // starts where the runs do
+	options    SimulationOptions
+	properties []engine.Verdict // the verdicts in the first state
+	began      time.Time
 
 	mu       sync.Mutex
 	next     int // the number of the first run that no thread has taken yet
@@ -115,21 +115,21 @@ func (s *simulation) run(ctx context.Context) Result {
 	if s.options.From != nil {
 		s.machine = machineWithStart{s.machine, s.options.From}
 	}
-	s.rules = engine.Replay(s.machine, nil).Steps[0].Verdicts
-	s.total = newTally(len(s.rules))
+	s.properties = engine.Replay(s.machine, nil).Steps[0].Verdicts
+	s.total = newTally(len(s.properties))
 	s.reported = s.began
 	s.auditFirstStates()
 	inParallel(s.options.Threads, func(int, int) { s.runBatches(ctx) })
 	if s.total.panicked != nil {
 		panic(s.locatePanic())
 	}
-	r := s.baseResult(Bounded, BoundRuns)
+	r := s.baseResult(Bounded, RunLimit)
 	if s.total.runs < s.options.Runs {
 		r.Ended = Cancelled
-		r.Bound = NoBound
+		r.Limit = NoLimit
 		if errors.Is(context.Cause(ctx), errTimeout) {
 			r.Ended = Bounded
-			r.Bound = BoundTime
+			r.Limit = TimeLimit
 		}
 	}
 	s.checkRunsRepeatable()
@@ -140,7 +140,7 @@ func (s *simulation) run(ctx context.Context) Result {
 }
 
 func (s *simulation) newWalker() *walker {
-	w := newWalker(s.machine, s.rules)
+	w := newWalker(s.machine, s.properties)
 	w.usedUp = s.options.UsedUp
 	return w
 }
@@ -149,7 +149,7 @@ func (s *simulation) newWalker() *walker {
 // it begins, so the completed runs are always numbered from 0 without gaps.
 func (s *simulation) runBatches(ctx context.Context) {
 	var w *walker
-	batch := newTally(len(s.rules))
+	batch := newTally(len(s.properties))
 	for !yield.Stopped(ctx) {
 		first, end := s.nextBatch()
 		if first == end {
@@ -192,25 +192,25 @@ func (s *simulation) mergeBatch(batch *tally) {
 		return
 	}
 	s.reported = time.Now()
-	var broken []string
-	for i, rule := range s.rules {
-		if rule.Kind != engine.KindReachable && !rule.Unpromised && s.total.rules[i].runs > 0 {
-			broken = append(broken, rule.Property)
+	var violated []string
+	for i, property := range s.properties {
+		if property.Kind != engine.KindReachable && !property.Optional && s.total.properties[i].runs > 0 {
+			violated = append(violated, property.Property)
 		}
 	}
 	s.options.Progress(Progress{
 		Runs: s.total.runs, Steps: s.total.steps, RunsLeft: s.options.Runs - s.total.runs,
-		Elapsed: s.reported.Sub(s.began), Broken: strings.Join(broken, ", "),
+		Elapsed: s.reported.Sub(s.began), Violated: strings.Join(violated, ", "),
 	})
 }
 
 // baseResult returns the counts, with every answer unknown.
-func (s *simulation) baseResult(ended Ending, bound Bound) Result {
+func (s *simulation) baseResult(ended Ending, bound Limit) Result {
 	r := Result{
 		Step:       s.options.Step,
 		Within:     -1,
 		Ended:      ended,
-		Bound:      bound,
+		Limit:      bound,
 		Simulation: &Simulation{Seed: s.options.Seed, MaxDepth: s.options.MaxDepth},
 	}
 	if ended != Failed { // after a panic, the counts would depend on the timing of the threads
@@ -218,9 +218,9 @@ func (s *simulation) baseResult(ended Ending, bound Bound) Result {
 		r.Simulation.Runs = s.total.runs
 		r.Simulation.Steps = s.total.steps
 		r.Simulation.Unsettled = s.total.unsettled
-		r.Simulation.OutOfBudget = s.total.outOfBudget
+		r.Simulation.AtBound = s.total.atBound
 	}
-	for _, v := range s.rules {
+	for _, v := range s.properties {
 		r.Answers = append(r.Answers, unknownAnswer(v))
 	}
 	return r

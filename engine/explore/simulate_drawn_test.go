@@ -47,8 +47,8 @@ func TestSimulateDrawnModels(t *testing.T) {
 // for each rule whether the walker has found it decided. It serves tests that import package analysis.
 func DrawWalk(t *rapid.T) (m engine.Machine, events engine.Schedule, decided []bool) {
 	m = drawn(t)
-	s := simulation{machine: m, rules: m.Check(m.Start())}
-	w := newWalker(m, s.rules)
+	s := simulation{machine: m, properties: m.Check(m.Start())}
+	w := newWalker(m, s.properties)
 	w.randomRun(rapid.Uint64().Draw(t, "seed"), 0, 10)
 	for _, step := range w.decidedAt {
 		decided = append(decided, step != undecided)

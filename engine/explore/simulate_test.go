@@ -77,7 +77,7 @@ func TestSimulateCancelled(t *testing.T) {
 	got := explore.Simulate(ctx, m, explore.SimulationOptions{Runs: math.MaxInt, Threads: 3})
 	want := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: got.Simulation.Runs})
 	want.Ended = explore.Cancelled
-	want.Bound = explore.NoBound
+	want.Limit = explore.NoLimit
 	if diff := cmp.Diff(want, got); diff != "" || !got.Failed() {
 		t.Errorf("the cancelled simulation has %s, want a violation and no difference (-shorter +cancelled):\n%s", got.Summary(), diff)
 	}

@@ -37,7 +37,7 @@ func leaveAlone(trace engine.Trace) (whole engine.Trace, repeats int) {
 // is left alone, and no other. The tail of a page has the same events, but ends at the first fair loop.
 func TestTailMissesNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		m, events, broken := explore.DrawWalk(t)
+		m, events, violated := explore.DrawWalk(t)
 		trace, repeats := leaveAlone(engine.Replay(m, events))
 		onPage, _ := analysis.Continue(engine.Replay(m, events))
 		for n := range min(len(onPage.Steps), len(trace.Steps)) {
@@ -45,14 +45,14 @@ func TestTailMissesNothing(t *testing.T) {
 				t.Fatalf("after %v, a page takes the event %v at step %d, want %v", events, onPage.Steps[n].Event, n, trace.Steps[n].Event)
 			}
 		}
-		for i, rule := range m.Check(m.Start()) {
+		for i, property := range m.Check(m.Start()) {
 			steps := trace.Steps
-			if rule.Again {
+			if property.Again {
 				steps = steps[repeats:]
 			}
 			never := !slices.ContainsFunc(steps, func(s engine.Step) bool { return s.Verdicts[i].Reason == "" })
-			if rule.Kind == engine.KindEventually && broken[i] != never {
-				t.Fatalf("after %v, %s is broken: %v, want %v", events, rule.Property, broken[i], never)
+			if property.Kind == engine.KindEventually && violated[i] != never {
+				t.Fatalf("after %v, %s is broken: %v, want %v", events, property.Property, violated[i], never)
 			}
 		}
 	})

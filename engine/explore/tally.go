@@ -14,15 +14,15 @@ const keptExamples = 8
 // tally sums up random runs. The sum does not depend on their order.
 type tally struct {
 	runs, steps, unsettled int
-	outOfBudget            int
+	atBound                int
 	longest                int // the number of steps in the longest run
-	rules                  []ruleTally
+	properties             []propertyTally
 	panicked               *engine.Panic // of the first run in which the model panicked
 	failedRun              int
 }
 
-// ruleTally counts the runs that break a rule, or meet a reachable one.
-type ruleTally struct {
+// propertyTally counts the runs that break a rule, or meet a reachable one.
+type propertyTally struct {
 	runs     int
 	examples []example // the shortest of those runs, shortest first
 }
@@ -30,13 +30,13 @@ type ruleTally struct {
 // example identifies a run that breaks or meets a rule. The run's number and the seed reproduce it.
 type example struct{ steps, run int }
 
-func newTally(rules int) tally { return tally{rules: make([]ruleTally, rules)} }
+func newTally(properties int) tally { return tally{properties: make([]propertyTally, properties)} }
 
 func (t *tally) clear() {
-	for i := range t.rules {
-		t.rules[i] = ruleTally{examples: t.rules[i].examples[:0]}
+	for i := range t.properties {
+		t.properties[i] = propertyTally{examples: t.properties[i].examples[:0]}
 	}
-	*t = tally{rules: t.rules}
+	*t = tally{properties: t.properties}
 }
 
 // addRun adds to t's counts the random run that w has just made. run is its number, by which it can
@@ -49,12 +49,12 @@ func (t *tally) addRun(run int, w *walker) {
 		t.unsettled++
 	}
 	if w.isExcused {
-		t.outOfBudget++
+		t.atBound++
 	}
 	for i, step := range w.decidedAt {
 		if step != undecided {
-			t.rules[i].runs++
-			t.rules[i].keepIfShort(example{step, run})
+			t.properties[i].runs++
+			t.properties[i].keepIfShort(example{step, run})
 		}
 	}
 }
@@ -63,12 +63,12 @@ func (t *tally) merge(other *tally) {
 	t.runs += other.runs
 	t.steps += other.steps
 	t.unsettled += other.unsettled
-	t.outOfBudget += other.outOfBudget
+	t.atBound += other.atBound
 	t.longest = max(t.longest, other.longest)
-	for i, rule := range other.rules {
-		t.rules[i].runs += rule.runs
-		for _, e := range rule.examples {
-			t.rules[i].keepIfShort(e)
+	for i, property := range other.properties {
+		t.properties[i].runs += property.runs
+		for _, e := range property.examples {
+			t.properties[i].keepIfShort(e)
 		}
 	}
 	if other.panicked != nil && (t.panicked == nil || other.failedRun < t.failedRun) {
@@ -78,7 +78,7 @@ func (t *tally) merge(other *tally) {
 }
 
 // keepIfShort adds e to r.examples if it is among the keptExamples shortest runs so far.
-func (r *ruleTally) keepIfShort(e example) {
+func (r *propertyTally) keepIfShort(e example) {
 	at, _ := slices.BinarySearchFunc(r.examples, e, func(a, b example) int {
 		return cmp.Or(cmp.Compare(a.steps, b.steps), cmp.Compare(a.run, b.run))
 	})

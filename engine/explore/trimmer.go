@@ -10,8 +10,8 @@ import (
 type trimmer struct {
 	// try replays events. It returns those that were needed, and whether they still break or meet
 	// the property.
-	try    func(events []int) (needed []int, ok bool)
-	budget int // events that may still be replayed
+	try        func(events []int) (needed []int, ok bool)
+	eventsLeft int // events that may still be replayed
 }
 
 // replayParts replays the concatenation of parts, and subtracts its length from t.budget. It
@@ -19,7 +19,7 @@ type trimmer struct {
 func (t *trimmer) replayParts(parts ...[]int) (needed []int, ok bool) {
 	yield.Pause()
 	events := slices.Concat(parts...)
-	t.budget -= len(events)
+	t.eventsLeft -= len(events)
 	return t.try(events)
 }
 
@@ -41,7 +41,7 @@ func (t *trimmer) minimize(events []int) []int {
 // removePiece returns events without the first piece of the given size that is not needed to break
 // or meet the property. If it finds none within t.budget, it returns events and false.
 func (t *trimmer) removePiece(events []int, size int) (shorter []int, cut bool) {
-	for from := 0; from < len(events) && t.budget > 0; from += size {
+	for from := 0; from < len(events) && t.eventsLeft > 0; from += size {
 		shorter, cut = t.replayParts(events[:from], events[min(from+size, len(events)):])
 		if cut {
 			return shorter, true
@@ -55,7 +55,7 @@ func (t *trimmer) removePiece(events []int, size int) (shorter []int, cut bool) 
 func (t *trimmer) removePairs(events []int) []int {
 	const maxDistance = 32
 	for i := 0; i < len(events); i++ {
-		for j := i + 1; j < min(len(events), i+maxDistance) && t.budget > 0; j++ {
+		for j := i + 1; j < min(len(events), i+maxDistance) && t.eventsLeft > 0; j++ {
 			if shorter, ok := t.replayParts(events[:i], events[i+1:j], events[j+1:]); ok {
 				events = t.minimize(shorter)
 				i = -1

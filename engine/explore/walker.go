@@ -16,13 +16,13 @@ const undecided = -1
 
 // walker executes one run at a time, and checks rules after each event.
 type walker struct {
-	cursor  engine.Cursor
-	start   engine.State
-	rules   []engine.Verdict
-	watched []int // the indexes of the rules that are checked
-	order   turns.Order
-	picker  eventPicker
-	usedUp  func(engine.State) string // or nil
+	cursor     engine.Cursor
+	start      engine.State
+	properties []engine.Verdict
+	watched    []int // the indexes of the rules that are checked
+	order      turns.Order
+	picker     eventPicker
+	usedUp     func(engine.State) string // or nil
 
 	events    []int // of the run
 	tailStart int   // the index in events at which the tail begins
@@ -34,16 +34,16 @@ type walker struct {
 	unmetInLoop []int // recurring rules that the tail has not met since markLoopStart
 }
 
-func newWalker(m engine.Machine, rules []engine.Verdict) *walker {
+func newWalker(m engine.Machine, properties []engine.Verdict) *walker {
 	w := &walker{
-		cursor:    engine.NewCursor(m),
-		start:     m.Start(),
-		rules:     rules,
-		order:     turns.Of(m),
-		picker:    newEventPicker(m.Events()),
-		decidedAt: make([]int, len(rules)),
+		cursor:     engine.NewCursor(m),
+		start:      m.Start(),
+		properties: properties,
+		order:      turns.Of(m),
+		picker:     newEventPicker(m.Events()),
+		decidedAt:  make([]int, len(properties)),
 	}
-	for i := range rules {
+	for i := range properties {
 		w.watched = append(w.watched, i)
 	}
 	return w
@@ -70,11 +70,11 @@ func (w *walker) reset() {
 	w.unmetInLoop = w.unmetInLoop[:0]
 	for _, i := range w.watched {
 		w.decidedAt[i] = undecided
-		if !w.rules[i].Again {
+		if !w.properties[i].Again {
 			w.open = append(w.open, i)
 		}
 	}
-	w.checkUndecidedRules()
+	w.checkUndecidedProperties()
 }
 
 // applyEvent applies an event and checks the rules in the new state. It appends the event to
@@ -82,17 +82,17 @@ func (w *walker) reset() {
 func (w *walker) applyEvent(event int) {
 	w.events = append(w.events, event)
 	w.cursor.Do(event)
-	w.checkUndecidedRules()
+	w.checkUndecidedProperties()
 }
 
-// checkUndecidedRules tests each rule in w.open against the current state. It removes an
+// checkUndecidedProperties tests each rule in w.open against the current state. It removes an
 // always-rule that is broken, and a reachable- or eventually-rule that is met. For the first two
 // kinds, it records the step in w.decidedAt. For an eventually-rule, an entry there means
 // "broken", which judgeLivenessAtEnd decides after the tail.
-func (w *walker) checkUndecidedRules() {
+func (w *walker) checkUndecidedProperties() {
 	for k := len(w.open) - 1; k >= 0; k-- {
 		i := w.open[k]
-		kind := w.rules[i].Kind
+		kind := w.properties[i].Kind
 		if w.cursor.Fails(i) != (kind == engine.KindAlways) {
 			continue
 		}
@@ -151,7 +151,7 @@ func (w *walker) markLoopStart() {
 	w.cursor.Mark()
 	w.unmetInLoop = w.unmetInLoop[:0]
 	for _, i := range w.watched {
-		if w.rules[i].Again && w.cursor.Fails(i) {
+		if w.properties[i].Again && w.cursor.Fails(i) {
 			w.unmetInLoop = append(w.unmetInLoop, i)
 		}
 	}
@@ -161,13 +161,13 @@ func (w *walker) markLoopStart() {
 // is still unmet is broken, unless a used-up budget excuses the run.
 func (w *walker) judgeLivenessAtEnd() {
 	w.settled = true
-	isMissed := len(w.unmetInLoop) > 0 || slices.ContainsFunc(w.open, func(i int) bool { return w.rules[i].Kind == engine.KindEventually })
+	isMissed := len(w.unmetInLoop) > 0 || slices.ContainsFunc(w.open, func(i int) bool { return w.properties[i].Kind == engine.KindEventually })
 	w.isExcused = isMissed && w.usedUp != nil && w.usedUp(w.cursor.State()) != ""
 	if w.isExcused {
 		return
 	}
 	for _, i := range w.open {
-		if w.rules[i].Kind == engine.KindEventually {
+		if w.properties[i].Kind == engine.KindEventually {
 			w.decidedAt[i] = len(w.events)
 		}
 	}

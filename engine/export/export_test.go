@@ -92,7 +92,7 @@ func rows(trace engine.Trace) [][]string {
 				continue
 			}
 			switch {
-			case v.Outcome == engine.Broken && v.Unpromised:
+			case v.Outcome == engine.Broken && v.Optional:
 				rows = append(rows, []string{"", "", "○ " + v.Property + ", which this setup does not require: " + v.Reason})
 			case v.Outcome == engine.Broken:
 				rows = append(rows, []string{"", "", "✕ " + v.Property + ": " + v.Reason})

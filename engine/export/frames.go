@@ -47,9 +47,9 @@ var pieceStarts = []string{
 
 // frame is the diagram and the headline of one step.
 type frame struct {
-	Stage  templ.Component
-	banner commentary.Banner
-	signs  diagram.Signs
+	Diagram templ.Component
+	banner  commentary.Banner
+	signs   diagram.Signs
 
 	// evidence is the link at the end of the banner's note "In other runs". It is nil if the page shows no findings.
 	evidence templ.Component
@@ -57,20 +57,20 @@ type frame struct {
 
 // frameDrawer draws the steps of one run.
 type frameDrawer struct {
-	told      commentary.Narrative
+	told      commentary.Commentary
 	trace     engine.Trace
 	annotator *diagram.Annotator
 }
 
-// narrativeAt returns the run's narrative at a step.
-func (fr frameDrawer) narrativeAt(step int) commentary.Narrative {
+// commentaryAt returns the run's narrative at a step.
+func (fr frameDrawer) commentaryAt(step int) commentary.Commentary {
 	fr.told.Step = step
 	return fr.told
 }
 
 // drawFrame returns the frame of a step. It outlines the places that a note points at.
 func (fr frameDrawer) drawFrame(id string, step int, pointedAt ...notes.Place) frame {
-	at := fr.told.Account.At
+	at := fr.told.Result.At
 	drawn := diagram.New(at.Scenario, fr.trace, step, max(0, step-1))
 	fr.annotator.Annotate(drawn, step)
 	o := diagram.Options{ID: id, Label: strings.TrimSuffix("the system: "+at.Setup.Words(), ": ")}
@@ -78,10 +78,10 @@ func (fr frameDrawer) drawFrame(id string, step int, pointedAt ...notes.Place) f
 		cells := notes.Note{Places: pointedAt}.Cells(drawn.Scene)
 		o.Focus = func(key string) bool { return slices.Contains(cells, key) }
 	}
-	b := fr.narrativeAt(step).Banner(drawn)
+	b := fr.commentaryAt(step).Banner(drawn)
 	b.Text = sentences.Escape(b.Text)
 	b.Line = sentences.Escape(b.Line)
-	return frame{Stage: drawn.Render(o), banner: b, signs: drawn.UsedSigns(o)}
+	return frame{Diagram: drawn.Render(o), banner: b, signs: drawn.UsedSigns(o)}
 }
 
 // verdict returns the frame's headline without its event, which a note has in a line of its own.

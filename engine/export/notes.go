@@ -98,10 +98,10 @@ type judgedNote struct {
 
 // headline returns the event of a step of the note's run: for a model, in the words of the story.
 func (n judgedNote) headline(step int) string {
-	if n.told.Account.Extended == nil {
+	if n.told.Result.Extended == nil {
 		return stepSentence(n.trace, step)
 	}
-	return sentences.Escape(n.narrativeAt(step).Caption())
+	return sentences.Escape(n.commentaryAt(step).Caption())
 }
 
 // countCommonSteps returns the number of steps that have the same event and headline in the run of another note.
@@ -138,12 +138,12 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 			if runs > maxSearchedRuns {
 				source = analysis.Replaying()
 			}
-			account := analysis.Analyze(source, at)
+			result := analysis.Analyze(source, at)
 			tell := commentary.NewSaved
-			if account.Extended == nil {
+			if result.Extended == nil {
 				tell = commentary.NewPlain
 			}
-			frames = frameDrawer{tell(account), account.Run().Trace, diagram.NewAnnotator(account)}
+			frames = frameDrawer{tell(result), result.Run().Trace, diagram.NewAnnotator(result)}
 		}
 		where := strings.TrimSuffix(fmt.Sprintf("Step %d, %s", at.Step, describeVersion(stop)), ", ")
 		if revision, state := at.Stale(frames.trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {
@@ -153,7 +153,7 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 		n.Frame = n.drawFrame(n.id, at.Step, stop.Places...)
 		n.Verdict = n.Frame.verdict()
 		if i == len(w.stops)-1 {
-			later := n.narrativeAt(at.Step).DescribeLaterFailure()
+			later := n.commentaryAt(at.Step).DescribeLaterFailure()
 			n.Verdict = strings.TrimSpace(n.Verdict + " " + later)
 			n.Frame.banner.Line = strings.TrimSpace(n.Frame.banner.Line + " " + later)
 		}

@@ -194,7 +194,7 @@ func noteArticle(p notesPage, n judgedNote, isLast bool) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = n.Frame.Stage.Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = n.Frame.Diagram.Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

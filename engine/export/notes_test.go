@@ -172,9 +172,9 @@ func TestLegendOfNotesHasOnlyWhatTheyUse(t *testing.T) {
 		return legend
 	}
 	start := legendAt("k=0&p=report")
-	harm := legendAt(noteSteps[1])
-	if strings.Contains(start, "harm") || !strings.Contains(harm, "harm") || strings.Contains(harm, "corrupt") {
-		t.Errorf("the legend is %s at the start and %s at the failure, want harm only at the failure, without corrupt", start, harm)
+	failure := legendAt(noteSteps[1])
+	if strings.Contains(start, "harm") || !strings.Contains(failure, "harm") || strings.Contains(failure, "corrupt") {
+		t.Errorf("the legend is %s at the start and %s at the failure, want harm only at the failure, without corrupt", start, failure)
 	}
 }
 
@@ -204,7 +204,7 @@ func TestNotesHaveTheWordsOfTheStory(t *testing.T) {
 		at := d.Stops(s)[0].State
 		told := commentary.NewSaved(analysis.Analyze(nil, at))
 		told.Step = at.Step
-		trace := told.Account.Extended.Trace
+		trace := told.Result.Extended.Trace
 		h := told.Headline(diagram.New(s, trace, at.Step, at.Step-1).Scene)
 		for format, escape := range map[string]func(string) string{"html": shownText, "markdown": wiki.EscapeMarkdown, "jira": wiki.EscapeJira} {
 			file := writeNotes(t, format, d)

@@ -50,12 +50,12 @@ func (w walkthrough) formatHTML() string {
 func drawStepsBeforeNote(t *textTable, n judgedNote, from int) (way encodedRun, signs diagram.Signs) {
 	way = encodedRun{Steps: []encodedStep{}}
 	spliceHeadline := t.newSplicer(markupPieces)
-	spliceStage := t.newSplicer(markupPieces)
+	spliceDiagram := t.newSplicer(markupPieces)
 	for step := range t.out.steps(from, n.State.Step-1) {
 		f := n.drawFrame(n.id, step)
 		way.Steps = append(way.Steps, encodedStep{
 			Headline: spliceHeadline(f.renderBanner(n.id + "verdict")),
-			Stage:    spliceStage(renderString(f.Stage)),
+			Diagram:  spliceDiagram(renderString(f.Diagram)),
 		})
 		signs |= f.signs
 	}

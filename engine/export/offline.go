@@ -60,7 +60,7 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 	if r.at.Scenario.FromFile() {
 		p.Property = r.at.Scenario.Definition
 	}
-	if r.forecast == nil || !p.tryTo(func() { p.addStories(r) }) {
+	if r.extended == nil || !p.tryTo(func() { p.addStories(r) }) {
 		p.addPlainRuns(r, s.steps)
 	}
 	for _, f := range s.facts {
@@ -90,7 +90,7 @@ func (p *offlinePageData) tryTo(add func()) (ok bool) {
 func (p *offlinePageData) addStories(r *replayedRun) {
 	texts := newTextTable(&p.data, r.out)
 	own := analysis.Analyze(r.searches, r.at.InTail(0))
-	unpatched, _ := compare.WithRole(r.at.Setup, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(r.at.Setup, engine.SetupUnpatched)
 	patched, hasPatch := compare.WithRole(r.at.Setup, engine.SetupPatched)
 	saved := version{Key: otherKey, IsSaved: true}
 	var withPatch *analysis.ExtendedRun
@@ -100,10 +100,10 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 			return own.Extended
 		}
 		p.tryTo(func() {
-			account, numbers := carryOver(r.searches, own, setup)
-			l := newStoryLane(texts, account, laneOptions{shown: -1, patched: withPatch})
+			result, numbers := carryOver(r.searches, own, setup)
+			l := newStoryLane(texts, result, laneOptions{shown: -1, patched: withPatch})
 			p.Versions = append(p.Versions, version{Key: key, Lanes: []lane{l}, Numbers: numbers})
-			added = account.Extended
+			added = result.Extended
 		})
 		return added
 	}
@@ -111,9 +111,9 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 		withPatch = addOther(patchedKey, patched)
 		addOther(unpatchedKey, unpatched)
 	}
-	for i, account := range comparedAccounts(own) {
+	for i, result := range comparedResults(own) {
 		options := laneOptions{pair: r.pair(), index: i, shown: p.At, patched: withPatch}
-		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, options))
+		saved.Lanes = append(saved.Lanes, newStoryLane(texts, result, options))
 	}
 	p.Versions = append(p.Versions, saved)
 	p.At = min(p.At, saved.lastStep())
@@ -143,9 +143,9 @@ func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
 		texts.count(len(`<li id="s1"><a href="#s1"><span>1</span> </a></li>`) + step.size()) // in the list of all steps
 	}
 	saved := version{Key: otherKey, IsSaved: true}
-	for i, account := range comparedAccounts(r.account) {
+	for i, result := range comparedResults(r.result) {
 		options := laneOptions{pair: r.pair(), index: i, shown: p.At}
-		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, options))
+		saved.Lanes = append(saved.Lanes, newPlainLane(texts, result, options))
 	}
 	saved.Lanes[0].Steps = steps
 	p.Versions = []version{saved}
@@ -159,7 +159,7 @@ func (r *replayedRun) pair() *address.Address {
 	return &r.at
 }
 
-func comparedAccounts(first *analysis.Result) []*analysis.Result {
+func comparedResults(first *analysis.Result) []*analysis.Result {
 	if first.Second == nil {
 		return []*analysis.Result{first}
 	}

@@ -35,9 +35,9 @@ func (l lane) hasStory() bool { return l.Outcome.Title != "" }
 
 // laneStep is what a lane shows at one step.
 type laneStep struct {
-	Headline, Stage, Story string // HTML
-	Wrong                  []string
-	signs                  diagram.Signs
+	Headline, Diagram, Story string // HTML
+	Wrong                    []string
+	signs                    diagram.Signs
 }
 
 type laneOptions struct {
@@ -47,15 +47,15 @@ type laneOptions struct {
 	patched *analysis.ExtendedRun // the page's patched run, or nil
 }
 
-func (o laneOptions) stageID() string    { return fmt.Sprint("run", o.index, "-") }
+func (o laneOptions) diagramID() string  { return fmt.Sprint("run", o.index, "-") }
 func (o laneOptions) bannerName() string { return []string{"verdict", "second-verdict"}[o.index] }
 
 // stepLinks returns a function that gives the address of step n of a lane, whose state has the given view. That of two
 // compared runs has no digest, which would take a replay for each step. Nor has that of an excerpt, which would take the
 // whole state.
-func (o laneOptions) stepLinks(account *analysis.Result) func(n int, view engine.View) address.Address {
-	own := len(account.At.Schedule)
-	at := cmp.Or(o.pair, &account.At).WithCachedCodes()
+func (o laneOptions) stepLinks(result *analysis.Result) func(n int, view engine.View) address.Address {
+	own := len(result.At.Schedule)
+	at := cmp.Or(o.pair, &result.At).WithCachedCodes()
 	return func(n int, view engine.View) address.Address {
 		switch {
 		case o.pair != nil && n > own:
@@ -65,17 +65,17 @@ func (o laneOptions) stepLinks(account *analysis.Result) func(n int, view engine
 		case at.Scenario.Excerpts != nil:
 			return at.At(n)
 		case n > own:
-			return account.Extended.StepInto(at, n).Stamped(view.Digest())
+			return result.Extended.StepInto(at, n).Stamped(view.Digest())
 		}
 		return at.InTail(0).At(n).Stamped(view.Digest())
 	}
 }
 
 // newStoryLane returns the run of a model with its tail.
-func newStoryLane(t *textTable, account *analysis.Result, o laneOptions) lane {
-	told := commentary.NewSaved(account)
+func newStoryLane(t *textTable, result *analysis.Result, o laneOptions) lane {
+	told := commentary.NewSaved(result)
 	story := ""
-	f := account.Extended
+	f := result.Extended
 	l := lane{
 		Setup:    f.Setup.Words(),
 		Last:     max(f.Own, min(f.Trace.Len(), address.MaxEvents)),
@@ -84,10 +84,10 @@ func newStoryLane(t *textTable, account *analysis.Result, o laneOptions) lane {
 		setup:    f.Setup,
 		isOwn:    told.IsOwn,
 	}
-	frames := frameDrawer{told, f.Trace, diagram.NewAnnotator(account)}
-	l.encodeSteps(t, account, f.Trace, o, func(n int) laneStep {
+	frames := frameDrawer{told, f.Trace, diagram.NewAnnotator(result)}
+	l.encodeSteps(t, result, f.Trace, o, func(n int) laneStep {
 		told.Step = n
-		drawn := frames.drawFrame(o.stageID(), n)
+		drawn := frames.drawFrame(o.diagramID(), n)
 		drawn.evidence = findingsLink()
 		if 0 <= f.Marks.Failure && f.Marks.Failure <= n && o.pair == nil {
 			drawn.banner.Links = whyLink()
@@ -101,7 +101,7 @@ func newStoryLane(t *textTable, account *analysis.Result, o laneOptions) lane {
 		}
 		return laneStep{
 			Headline: drawn.renderBanner(o.bannerName()),
-			Stage:    renderString(drawn.Stage),
+			Diagram:  renderString(drawn.Diagram),
 			Story:    story,
 			signs:    drawn.signs,
 		}
@@ -117,20 +117,20 @@ func newStoryLane(t *textTable, account *analysis.Result, o laneOptions) lane {
 }
 
 // newPlainLane returns a run without a story or a tail, such as that of an opened file.
-func newPlainLane(t *textTable, account *analysis.Result, o laneOptions) lane {
-	r := account.Run()
-	s := account.At.Scenario
-	told := commentary.NewPlain(account)
+func newPlainLane(t *textTable, result *analysis.Result, o laneOptions) lane {
+	r := result.Run()
+	s := result.At.Scenario
+	told := commentary.NewPlain(result)
 	l := lane{Setup: r.Setup.Words(), Last: r.Trace.Len(), Timeline: told.Timeline}
-	frames := frameDrawer{told, r.Trace, diagram.NewAnnotator(account)}
+	frames := frameDrawer{told, r.Trace, diagram.NewAnnotator(result)}
 	if s.Excerpts != nil {
 		frames.trace.Machine = s.Excerpts(r.Setup)
 	}
-	l.encodeSteps(t, account, r.Trace, o, func(n int) laneStep {
-		drawn := frames.drawFrame(o.stageID(), n)
+	l.encodeSteps(t, result, r.Trace, o, func(n int) laneStep {
+		drawn := frames.drawFrame(o.diagramID(), n)
 		return laneStep{
 			Headline: drawn.renderBanner(o.bannerName()),
-			Stage:    renderString(drawn.Stage),
+			Diagram:  renderString(drawn.Diagram),
 			Wrong:    violationLines(r, n),
 			signs:    drawn.signs,
 		}
@@ -143,20 +143,20 @@ func newPlainLane(t *textTable, account *analysis.Result, o laneOptions) lane {
 
 // encodeSteps adds each step to the script's data, and keeps the shown one. A model's view has the same
 // cells at every step.
-func (l *lane) encodeSteps(t *textTable, account *analysis.Result, trace engine.Trace, o laneOptions, draw func(step int) laneStep) {
+func (l *lane) encodeSteps(t *textTable, result *analysis.Result, trace engine.Trace, o laneOptions, draw func(step int) laneStep) {
 	var run encodedRun
 	cells := cellEncoder{texts: t}
 	viewAt := func(n int) engine.View {
-		if n > 0 && account.At.Scenario.Excerpts != nil {
+		if n > 0 && result.At.Scenario.Excerpts != nil {
 			return trace.ChangedView(n)
 		}
 		return trace.View(n)
 	}
-	stepLink := o.stepLinks(account)
+	stepLink := o.stepLinks(result)
 	shown := min(o.shown, l.Last)
 	signs := diagram.BandSigns(l.Timeline.Band(l.Last))
 	spliceHeadline := t.newSplicer(markupPieces)
-	spliceStage := t.newSplicer(markupPieces)
+	spliceDiagram := t.newSplicer(markupPieces)
 	spliceStory := t.newSplicer(markupPieces)
 	spliceQuery := t.newSplicer(func(query string) []string { return strings.SplitAfter(query, "&") })
 	for n := range t.out.steps(0, l.Last) {
@@ -167,10 +167,10 @@ func (l *lane) encodeSteps(t *textTable, account *analysis.Result, trace engine.
 		}
 		step := encodedStep{
 			Headline: spliceHeadline(drawn.Headline),
-			Stage:    spliceStage(drawn.Stage),
+			Diagram:  spliceDiagram(drawn.Diagram),
 			Story:    spliceStory(drawn.Story),
 			Wrong:    t.internAll(drawn.Wrong),
-			Log:      t.internAll(messageAndLogLines(account.At.Scenario, trace, n)),
+			Log:      t.internAll(messageAndLogLines(result.At.Scenario, trace, n)),
 		}
 		view := viewAt(n)
 		step.Query = spliceQuery(stepLink(n, view).Query())

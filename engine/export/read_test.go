@@ -173,8 +173,8 @@ func TestMalformed(t *testing.T) {
 		{strings.Repeat("a1 ", 200_001), "", "", "the run has 200001 events"},
 		{strings.Repeat("#", export.MaxRead+1), "", "", "the limit is 8388608"},
 	} {
-		broken := strings.Replace(c.text, c.old, c.new, 1)
-		f, err := export.Read(shared(), engine.Find(shared(), "hdds-17458"), broken)
+		violated := strings.Replace(c.text, c.old, c.new, 1)
+		f, err := export.Read(shared(), engine.Find(shared(), "hdds-17458"), violated)
 		if err == nil || !strings.Contains(err.Error(), c.says) {
 			t.Errorf("with %q the error is %v, want %q", c.new, err, c.says)
 		}

@@ -32,12 +32,12 @@ func writeOpenedFileTestPlan(r *replayedRun) {
 		}
 	}
 	line("")
-	broken := r.NewViolations(end)
-	for _, v := range broken {
+	violated := r.NewViolations(end)
+	for _, v := range violated {
 		line("assert: %s", v.Title)
 		line("  fails: %s", v.Reason)
 	}
-	if len(broken) == 0 {
+	if len(violated) == 0 {
 		line("assert: write your own assertion, since no property has checked this order")
 	}
 }

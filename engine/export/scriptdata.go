@@ -29,7 +29,7 @@ type encodedStep struct {
 
 	// These are splices of the pieces of markup of the step before.
 	Headline [][]int `json:"h,omitempty"`
-	Stage    [][]int `json:"p,omitempty"`
+	Diagram  [][]int `json:"p,omitempty"`
 	Story    [][]int `json:"n,omitempty"`
 	Query    [][]int `json:"q,omitempty"` // of the step's link
 }

@@ -207,7 +207,7 @@ func stepRemarks(t engine.Trace, n int) []string {
 		all = append(all, didNotHappen+reason)
 	}
 	for _, r := range t.Turned(n) {
-		if r.Unpromised {
+		if r.Optional {
 			r.Property += ", which this setup does not require"
 		}
 		all = append(all, r.String())

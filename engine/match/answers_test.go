@@ -14,12 +14,12 @@ import (
 // TestAnswersOfRuns holds the answers against the models' rules, for presets and random runs. "bug"
 // needs a run that breaks the rule of the report, and such a run does not get "no-sign".
 func TestAnswersOfRuns(t *testing.T) {
-	for _, c := range []struct{ report, version, rule string }{
+	for _, c := range []struct{ report, version, property string }{
 		{"17458", "shipped", "agreement"}, {"16832", "shipped", "no-unhandled-error"}, {"16804", "shipped", "no-lost-command"},
 		{"17579", "shipped", "fresh-default"}, {"16810", "release", "bcsid-held"},
 	} {
 		s := reportOf(c.report)
-		harmful := 0
+		failing := 0
 		random := rand.New(rand.NewPCG(3, 4))
 		for _, p := range s.Presets {
 			setup, schedule, _ := s.Preset(p.Name)
@@ -35,19 +35,19 @@ func TestAnswersOfRuns(t *testing.T) {
 				}
 				trace := engine.Replay(setup.Machine(), run)
 				d := diagnosisOf(t, s, cluster, trace)
-				broken := breaks(setup.Machine(), run, c.rule)
-				isFalseAlarm := d.Answer == symptom.Bug && !broken
-				isMissed := d.Answer == symptom.NoSign && broken
+				violated := violates(setup.Machine(), run, c.property)
+				isFalseAlarm := d.Answer == symptom.Bug && !violated
+				isMissed := d.Answer == symptom.NoSign && violated
 				if isFalseAlarm || isMissed {
 					t.Errorf("%s %s %s, DEBUG %v: the diagnosis %q (%s) contradicts the run, which violates %s: %v",
-						s.ID, setup.Words(), s.Codes(run), cluster.debug, d.Answer, d.Reason, c.rule, broken)
+						s.ID, setup.Words(), s.Codes(run), cluster.debug, d.Answer, d.Reason, c.property, violated)
 				}
-				if broken && d.Answer != "" {
-					harmful++
+				if violated && d.Answer != "" {
+					failing++
 				}
 			}
 		}
-		if harmful == 0 {
+		if failing == 0 {
 			t.Errorf("%s: no harmful run wrote a log", s.ID)
 		}
 	}

@@ -58,8 +58,8 @@ func TestUnexplainedFailure(t *testing.T) {
 	if f.Diagnosis.Answer != symptom.Bug {
 		t.Fatalf("the diagnosis is %q, want %q", f.Diagnosis.Answer, symptom.Bug)
 	}
-	if f.Bound != match.NoBound {
-		t.Fatalf("the search stopped at the bound %q, want a complete search", f.Bound)
+	if f.Limit != match.NoLimit {
+		t.Fatalf("the search stopped at the bound %q, want a complete search", f.Limit)
 	}
 	if len(f.Stops) != 1 {
 		t.Fatalf("got the stops %+v, want exactly one", f.Stops)
@@ -75,9 +75,9 @@ func TestStopped(t *testing.T) {
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	lines := linesOf(t, s, realLogs(t, "16832-report/om1*"))
-	for bound, f := range map[match.Bound]match.Found{
-		match.BoundTime:   lines.Best(ended, match.Setups(s), match.DefaultLimits),
-		match.BoundStates: lines.Best(t.Context(), []engine.Setup{s.Default()}, match.Limits{States: 5, Places: 1000}),
+	for bound, f := range map[match.Limit]match.Found{
+		match.TimeLimit:  lines.Best(ended, match.Setups(s), match.DefaultLimits),
+		match.StateLimit: lines.Best(t.Context(), []engine.Setup{s.Default()}, match.Limits{States: 5, Places: 1000}),
 	} {
 		if f.Verdict() != match.Unknown {
 			t.Fatalf("bound %s: the verdict is %s, want %s", bound, f.Verdict(), match.Unknown)
@@ -85,8 +85,8 @@ func TestStopped(t *testing.T) {
 		if f.Diagnosis.Answer != "" {
 			t.Fatalf("bound %s: the diagnosis is %q, want none", bound, f.Diagnosis.Answer)
 		}
-		if f.Bound != bound {
-			t.Fatalf("the search stopped at the bound %q, want %q", f.Bound, bound)
+		if f.Limit != bound {
+			t.Fatalf("the search stopped at the bound %q, want %q", f.Limit, bound)
 		}
 		if len(f.Stops[0].Next) == 0 {
 			t.Fatalf("bound %s: the first stop names no unexplained line, want at least one", bound)

@@ -53,15 +53,15 @@ func (c *bestSchedules) hasOneSchedule() bool {
 
 // judgeProperties returns for each invariant whether none, some or all of the schedules violate it. way is the
 // schedule that is shown.
-func (c *bestSchedules) judgeProperties(way []int32) []Judged {
+func (c *bestSchedules) judgeProperties(path []int32) []Judged {
 	machine := c.states.machine
-	broken := map[int32][]bool{} // by state
+	violated := map[int32][]bool{} // by state
 	for n, on := range c.isOnSchedule {
-		if state := c.visits[n].state; on && broken[state] == nil {
+		if state := c.visits[n].state; on && violated[state] == nil {
 			verdicts := machine.Check(c.states.states[state])
-			broken[state] = make([]bool, len(verdicts))
+			violated[state] = make([]bool, len(verdicts))
 			for i, v := range verdicts {
-				broken[state][i] = v.Outcome == engine.Broken
+				violated[state][i] = v.Outcome == engine.Broken
 			}
 		}
 	}
@@ -70,19 +70,19 @@ func (c *bestSchedules) judgeProperties(way []int32) []Judged {
 		if v.Kind != engine.KindAlways {
 			continue
 		}
-		breaks := func(n int32) bool { return broken[c.visits[n].state][i] }
+		violates := func(n int32) bool { return violated[c.visits[n].state][i] }
 		j := Judged{Name: v.Property, Title: v.Title}
-		with := c.pathThrough(breaks)
-		without := c.pathAvoiding(breaks)
+		with := c.pathThrough(violates)
+		without := c.pathAvoiding(violates)
 		switch {
 		case with == nil:
-			j.Broken = None
+			j.Violated = None
 		case without == nil:
-			j.Broken = All
+			j.Violated = All
 		default:
-			shown := c.scheduleOfPath(way)
-			j.Broken = Some
-			if slices.ContainsFunc(way, breaks) {
+			shown := c.scheduleOfPath(path)
+			j.Violated = Some
+			if slices.ContainsFunc(path, violates) {
 				j.Other = c.scheduleOfPath(without)
 				j.Tell = findDistinguishingLine(machine, j.Name, shown, j.Other)
 			} else {
@@ -97,18 +97,18 @@ func (c *bestSchedules) judgeProperties(way []int32) []Judged {
 
 // pathAvoiding returns a shortest path to an end through no place for which breaks is true, or nil
 // if there is none.
-func (c *bestSchedules) pathAvoiding(breaks func(int32) bool) []int32 {
-	if breaks(0) {
+func (c *bestSchedules) pathAvoiding(violates func(int32) bool) []int32 {
+	if violates(0) {
 		return nil
 	}
-	return c.shortestPath(0, func(n int32) bool { return !breaks(n) }, c.isEnd)
+	return c.shortestPath(0, func(n int32) bool { return !violates(n) }, c.isEnd)
 }
 
 // pathThrough returns a short path to an end through a place for which breaks is true, or nil if
 // there is none.
-func (c *bestSchedules) pathThrough(breaks func(int32) bool) []int32 {
+func (c *bestSchedules) pathThrough(violates func(int32) bool) []int32 {
 	all := func(int32) bool { return true }
-	first := c.shortestPath(0, all, breaks)
+	first := c.shortestPath(0, all, violates)
 	if first == nil {
 		return nil
 	}
@@ -120,10 +120,10 @@ func (c *bestSchedules) pathThrough(breaks func(int32) bool) []int32 {
 func (c *bestSchedules) endStates() []scheduleEnd {
 	var all []scheduleEnd
 	seen := map[int32]bool{}
-	c.visitBreadthFirst(0, func(int32) bool { return true }, func(n int32, way func() []int32) bool {
+	c.visitBreadthFirst(0, func(int32) bool { return true }, func(n int32, path func() []int32) bool {
 		if state := c.visits[n].state; c.isEnd(n) && !seen[state] {
 			seen[state] = true
-			all = append(all, c.endOfPath(way()))
+			all = append(all, c.endOfPath(path()))
 		}
 		return true
 	})
@@ -136,9 +136,9 @@ func (c *bestSchedules) isEnd(n int32) bool { return c.endsSchedule[n] }
 // passed. It returns nil if there is none.
 func (c *bestSchedules) shortestPath(from int32, may, wanted func(int32) bool) []int32 {
 	var found []int32
-	c.visitBreadthFirst(from, may, func(n int32, way func() []int32) bool {
+	c.visitBreadthFirst(from, may, func(n int32, path func() []int32) bool {
 		if wanted(n) {
-			found = way()
+			found = path()
 		}
 		return found == nil
 	})
@@ -147,17 +147,17 @@ func (c *bestSchedules) shortestPath(from int32, may, wanted func(int32) bool) [
 
 // visitBreadthFirst calls goOn for each place that can be reached from a given one, the nearest first, until
 // goOn returns false. It enters only places for which may is true. way returns the path to the place n.
-func (c *bestSchedules) visitBreadthFirst(from int32, may func(int32) bool, goOn func(n int32, way func() []int32) bool) {
+func (c *bestSchedules) visitBreadthFirst(from int32, may func(int32) bool, goOn func(n int32, path func() []int32) bool) {
 	parent := map[int32]int32{from: -1}
 	queue := []int32{from}
 	for i := 0; i < len(queue); i++ {
 		if !goOn(queue[i], func() []int32 {
-			var way []int32
+			var path []int32
 			for n := queue[i]; n >= 0; n = parent[n] {
-				way = append(way, n)
+				path = append(path, n)
 			}
-			slices.Reverse(way)
-			return way
+			slices.Reverse(path)
+			return path
 		}) {
 			return
 		}

@@ -18,7 +18,7 @@ import (
 type history struct {
 	state    engine.State
 	at       [2]int
-	broken   [8]bool
+	violated [8]bool
 	explains bool // the last event explains a line, so a run can end here
 }
 
@@ -36,7 +36,7 @@ type reference struct {
 
 func (r *reference) add(h history, cost int) {
 	for i, v := range r.Check(h.state) {
-		h.broken[i] = h.broken[i] || v.Outcome == engine.Broken
+		h.violated[i] = h.violated[i] || v.Outcome == engine.Broken
 	}
 	for len(r.levels) <= cost {
 		r.levels = append(r.levels, nil)
@@ -87,13 +87,13 @@ func (r *reference) shares() (shares map[string]match.Share, least int) {
 			}
 			if h.explains && total == least {
 				for i, v := range r.Check(r.Start()) {
-					with[v.Property] = with[v.Property] || h.broken[i]
-					without[v.Property] = without[v.Property] || !h.broken[i]
+					with[v.Property] = with[v.Property] || h.violated[i]
+					without[v.Property] = without[v.Property] || !h.violated[i]
 				}
 			}
 			for e := range r.Events() {
 				if next, effects, reason := r.Step(h.state, e); reason == "" {
-					r.write(history{state: next, at: h.at, broken: h.broken}, effects.Log, cost)
+					r.write(history{state: next, at: h.at, violated: h.violated}, effects.Log, cost)
 				}
 			}
 		}
@@ -161,25 +161,25 @@ func every(t *testing.T, setup engine.Setup, writers [2]string, c *cluster, sche
 	}
 	r := find(t, setup, c, logs, match.DefaultLimits)
 	if r.Fit == nil || !r.Fit.Every {
-		t.Fatalf("%s: the search was not complete: %q", s.Codes(schedule), r.Bound)
+		t.Fatalf("%s: the search was not complete: %q", s.Codes(schedule), r.Limit)
 	}
 	want, least := by.shares()
 	if cost := r.Fit.Missing + 2*len(r.Fit.SetAside); cost != least {
 		t.Errorf("%s: the best run costs %d, want %d as found by brute force", s.Codes(schedule), cost, least)
 	}
 	for _, p := range r.Fit.Properties {
-		seen[p.Broken]++
-		if p.Broken != want[p.Name] {
+		seen[p.Violated]++
+		if p.Violated != want[p.Name] {
 			t.Errorf("%s: %s is violated by %s of the schedules that fit, want %s as found by brute force",
-				s.Codes(schedule), p.Name, p.Broken, want[p.Name])
+				s.Codes(schedule), p.Name, p.Violated, want[p.Name])
 		}
-		if p.Broken == match.Some && breaks(m, p.Other, p.Name) == breaks(m, r.Fit.Schedule, p.Name) {
+		if p.Violated == match.Some && violates(m, p.Other, p.Name) == violates(m, r.Fit.Schedule, p.Name) {
 			t.Errorf("%s: %s and %s do not differ in %s", s.Codes(schedule), s.Codes(p.Other), s.Codes(r.Fit.Schedule), p.Name)
 		}
 	}
 }
 
-func breaks(m engine.Machine, schedule engine.Schedule, property string) bool {
+func violates(m engine.Machine, schedule engine.Schedule, property string) bool {
 	for _, step := range engine.Replay(m, schedule).Steps {
 		for _, v := range step.Verdicts {
 			if v.Property == property && v.Outcome == engine.Broken {

@@ -41,9 +41,9 @@ type Placed struct {
 
 // Judged says whether the schedules that fit violate an invariant.
 type Judged struct {
-	Name   string
-	Title  string
-	Broken Share
+	Name     string
+	Title    string
+	Violated Share
 	// Other is set if Broken is Some. It is another schedule that fits, but has the opposite result for this
 	// property.
 	Other engine.Schedule
@@ -81,20 +81,20 @@ type Next struct {
 // bestFit returns the best schedule. If the search is complete, the result also says what is true of all best
 // schedules.
 func (s *search) bestFit() *Fit {
-	way := s.pathTo(slices.MinFunc(s.ends, func(a, b int32) int { return cmp.Compare(s.visits[a].events, s.visits[b].events) }))
+	path := s.pathTo(slices.MinFunc(s.ends, func(a, b int32) int { return cmp.Compare(s.visits[a].events, s.visits[b].events) }))
 	f := &Fit{Every: s.isComplete(), Fewest: s.cheapestUnexpanded >= s.cost, search: s}
 	if f.Every {
 		c := s.collectBestSchedules()
-		way = c.pathAvoiding(func(int32) bool { return false })
+		path = c.pathAvoiding(func(int32) bool { return false })
 		f.Only = c.hasOneSchedule()
-		f.Properties = c.judgeProperties(way)
+		f.Properties = c.judgeProperties(path)
 		f.ends = c.endStates()
 	} else {
-		f.ends = []scheduleEnd{s.endOfPath(way)}
+		f.ends = []scheduleEnd{s.endOfPath(path)}
 	}
-	f.Schedule = s.scheduleOfPath(way)
-	f.Values = s.maps.maps[s.visits[way[len(way)-1]].values]
-	f.Lines, f.SetAside = s.assignLinesToSteps(way)
+	f.Schedule = s.scheduleOfPath(path)
+	f.Values = s.maps.maps[s.visits[path[len(path)-1]].values]
+	f.Lines, f.SetAside = s.assignLinesToSteps(path)
 	for _, l := range f.Lines {
 		if l.Entry == nil {
 			f.Missing++
@@ -120,23 +120,23 @@ func (s *search) unexplainedFailureLines(f *Fit, why string) []Stop {
 
 // pathTo returns the places on the best path from the first place to place n.
 func (s *search) pathTo(n int32) []int32 {
-	var way []int32
+	var path []int32
 	for ; n >= 0; n = s.visits[n].parent {
-		way = append(way, n)
+		path = append(path, n)
 	}
-	slices.Reverse(way)
-	return way
+	slices.Reverse(path)
+	return path
 }
 
-func (s *search) endOfPath(way []int32) scheduleEnd {
-	return scheduleEnd{s.states.states[s.visits[way[len(way)-1]].state], way}
+func (s *search) endOfPath(path []int32) scheduleEnd {
+	return scheduleEnd{s.states.states[s.visits[path[len(path)-1]].state], path}
 }
 
 // scheduleOfPath returns the events that lead from each place of a path to the next.
-func (s *search) scheduleOfPath(way []int32) engine.Schedule {
+func (s *search) scheduleOfPath(path []int32) engine.Schedule {
 	schedule := engine.Schedule{}
-	for i := 1; i < len(way); i++ {
-		event, _ := s.cheapestStepBetween(way[i-1], way[i])
+	for i := 1; i < len(path); i++ {
+		event, _ := s.cheapestStepBetween(path[i-1], path[i])
 		schedule = append(schedule, s.states.machine.Events()[event.event].Event)
 	}
 	return schedule
@@ -160,10 +160,10 @@ func (s *search) cheapestStepBetween(from, to int32) (event step, read []int) {
 
 // assignLinesToSteps returns the lines that the events of a path write, each with its step, and the
 // lines of the logs that the path leaves unexplained.
-func (s *search) assignLinesToSteps(way []int32) (written, aside []Placed) {
+func (s *search) assignLinesToSteps(path []int32) (written, aside []Placed) {
 	explained := map[[2]int]bool{} // by track and position
-	for i := 1; i < len(way); i++ {
-		event, read := s.cheapestStepBetween(way[i-1], way[i])
+	for i := 1; i < len(path); i++ {
+		event, read := s.cheapestStepBetween(path[i-1], path[i])
 		for j, l := range event.lines {
 			t := s.tracks[l.track]
 			one := Placed{Component: t.component, Times: 1, title: s.scenario.TitleOf(t.component)}

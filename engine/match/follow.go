@@ -27,7 +27,7 @@ type Ahead struct {
 // scheduleEnd is a state in which a schedule that fits ends, with a shortest way there.
 type scheduleEnd struct {
 	state engine.State
-	way   []int32
+	path  []int32
 }
 
 const (
@@ -49,7 +49,7 @@ type future struct {
 // Follow searches what can come after the schedules that fit. It ends soon after ctx.
 func (f *Fit) Follow(ctx context.Context) Ahead {
 	m := f.search.states.machine
-	kept := f.unbrokenProperties(m)
+	kept := f.unviolatedProperties(m)
 	found := map[int]Danger{}
 	a := Ahead{Every: f.Every, Within: -1}
 	covered := make([]bool, len(f.ends))
@@ -70,7 +70,7 @@ func (f *Fit) Follow(ctx context.Context) Ahead {
 					Name:     kept[p].Property,
 					Title:    kept[p].Title,
 					Events:   len(events),
-					Schedule: append(f.search.scheduleOfPath(e.way), events...),
+					Schedule: append(f.search.scheduleOfPath(e.path), events...),
 				}
 			}
 		}
@@ -83,7 +83,7 @@ func (f *Fit) Follow(ctx context.Context) Ahead {
 		}
 	}
 	for p := range kept {
-		if d, broken := found[p]; broken {
+		if d, violated := found[p]; violated {
 			a.Dangers = append(a.Dangers, d)
 		}
 	}
@@ -97,21 +97,21 @@ func (a *Ahead) limitToSearchDepth(events int, complete bool) {
 	}
 }
 
-// unbrokenProperties returns a verdict for each property of the machine. Only invariants that no fitting schedule
+// unviolatedProperties returns a verdict for each property of the machine. Only invariants that no fitting schedule
 // is known to violate keep their verdict. All other verdicts are zero.
-func (f *Fit) unbrokenProperties(m engine.Machine) []engine.Verdict {
-	broken := map[string]bool{}
+func (f *Fit) unviolatedProperties(m engine.Machine) []engine.Verdict {
+	violated := map[string]bool{}
 	for _, p := range f.Properties {
-		broken[p.Name] = p.Broken != None
+		violated[p.Name] = p.Violated != None
 	}
 	for _, step := range engine.Replay(m, f.Schedule).Steps {
 		for _, v := range step.Verdicts {
-			broken[v.Property] = broken[v.Property] || v.Outcome == engine.Broken
+			violated[v.Property] = violated[v.Property] || v.Outcome == engine.Broken
 		}
 	}
 	all := m.Check(m.Start())
 	for i, v := range all {
-		if v.Kind != engine.KindAlways || broken[v.Property] {
+		if v.Kind != engine.KindAlways || violated[v.Property] {
 			all[i] = engine.Verdict{}
 		}
 	}

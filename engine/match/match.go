@@ -135,15 +135,15 @@ type Limits struct {
 // DefaultLimits take about a gigabyte at most.
 var DefaultLimits = Limits{States: 400_000, Places: 2_000_000}
 
-// Bound is the limit that ended a search.
-type Bound string
+// Limit is the limit that ended a search.
+type Limit string
 
 // The bounds.
 const (
-	NoBound     Bound = ""
-	BoundTime   Bound = "time"
-	BoundStates Bound = "states"
-	BoundPlaces Bound = "places"
+	NoLimit    Limit = ""
+	TimeLimit  Limit = "time"
+	StateLimit Limit = "states"
+	PlaceLimit Limit = "places"
 )
 
 // Result holds what a search of one setup has found.
@@ -151,7 +151,7 @@ type Result struct {
 	Setup  engine.Setup
 	States int   // the number of model states that were visited
 	Places int   // the number of visited pairs of a model state and positions in the logs
-	Bound  Bound // what cut the search; NoBound: it is complete
+	Limit  Limit // what cut the search; NoLimit: it is complete
 	Least  int   // a lower bound on the lines that a best schedule writes and the logs lack
 	Fit    *Fit  // nil if no schedule was found that explains the lines of the failure
 	Stops  []Stop

@@ -57,7 +57,7 @@ type search struct {
 	cost               int32   // of the best run
 	ends               []int32 // the places at which such runs end
 	cheapestUnexpanded int32   // the least cost of a place that was not expanded
-	bound              Bound   // the limit that kept that place from being expanded
+	bound              Limit   // the limit that kept that place from being expanded
 }
 
 func (l *Lines) newSearch(setup engine.Setup, ceiling int32) *search {
@@ -109,7 +109,7 @@ func (s *search) runBeamSearch(ctx context.Context, effort int, limits Limits) {
 				continue
 			}
 			s.cheapestUnexpanded = min(s.cheapestUnexpanded, v.cost)
-			s.bound = BoundPlaces
+			s.bound = PlaceLimit
 			if steps := s.states.guided[v.state]; steps != nil && guided > 0 {
 				guided--
 				s.expandPlace(next.place, steps)
@@ -125,11 +125,11 @@ func (s *search) mustStop(ctx context.Context, limits Limits) bool {
 	case s.missingLineCost == 0 && s.cost == 0:
 		return true
 	case len(s.visits) > limits.Places:
-		s.bound = BoundPlaces
+		s.bound = PlaceLimit
 	case len(s.states.states) > limits.States:
-		s.bound = BoundStates
+		s.bound = StateLimit
 	case s.expanded%expansionsPerTurn == 0 && s.yieldAndCheckStop(ctx):
-		s.bound = BoundTime
+		s.bound = TimeLimit
 	default:
 		return false
 	}

@@ -53,10 +53,10 @@ func (f Fit) Sentence() string {
 	return text + " Other runs may fit as well."
 }
 
-// Broken returns the properties that some or all of the fitting schedules violate. It leaves out the other
+// Violated returns the properties that some or all of the fitting schedules violate. It leaves out the other
 // properties, because they can still be violated after the last line that a schedule explains.
-func (f Fit) Broken() []Judged {
-	return slices.DeleteFunc(slices.Clone(f.Properties), func(j Judged) bool { return j.Broken == None })
+func (f Fit) Violated() []Judged {
+	return slices.DeleteFunc(slices.Clone(f.Properties), func(j Judged) bool { return j.Violated == None })
 }
 
 // Answer says whether a run writes the lines, without a full stop.
@@ -80,9 +80,9 @@ func (f Found) Answer() string {
 func (f Found) Sentence(of int) string {
 	text := fmt.Sprintf("Searched: %d of %s, %s.", f.Searched, countWithNoun(of, "setting"), countWithNoun(f.States, "state"))
 	switch {
-	case f.Bound == BoundTime:
+	case f.Limit == TimeLimit:
 		text += " The search was stopped by its limit on time."
-	case f.Bound != NoBound || f.Open > 0:
+	case f.Limit != NoLimit || f.Open > 0:
 		text += " Not every run was tried."
 	}
 	return text
@@ -136,7 +136,7 @@ func (j Judged) Sentence() string {
 		All:  "every run with these settings that fits",
 		Some: "some runs that fit, but not in all",
 		None: "no run with these settings up to its last known line",
-	}[j.Broken]
+	}[j.Violated]
 }
 
 // countWithNoun returns n with a noun whose plural ends in s.

@@ -147,7 +147,7 @@ func (l *Lines) findBestSetup(ctx context.Context, setups []engine.Setup, limits
 
 // newContestants returns a contestant for each setup. The setups in which all components are unpatched come first.
 func (l *Lines) newContestants(setups []engine.Setup) []*contestant {
-	var shipped, others []*contestant
+	var unpatched, others []*contestant
 	for _, u := range setups {
 		e := &contestant{setup: u, cost: never}
 		for _, p := range l.scenario.Presets {
@@ -158,10 +158,10 @@ func (l *Lines) newContestants(setups []engine.Setup) []*contestant {
 		if slices.ContainsFunc(l.scenario.Switches, func(sw engine.Switch) bool { return sw.Version && u.Get(sw.Key) != sw.Choices[0].Key }) {
 			others = append(others, e)
 		} else {
-			shipped = append(shipped, e)
+			unpatched = append(unpatched, e)
 		}
 	}
-	all := append(shipped, others...)
+	all := append(unpatched, others...)
 	for i, e := range all {
 		e.order = i
 	}
@@ -244,21 +244,21 @@ func (c *setupContest) buildResult(ctx context.Context, open int) Found {
 		}
 	}
 	if !s.isComplete() {
-		f.Bound = s.bound
+		f.Limit = s.bound
 	}
-	if ctx.Err() != nil && (f.Open > 0 || f.Bound != NoBound) {
-		f.Bound = BoundTime
+	if ctx.Err() != nil && (f.Open > 0 || f.Limit != NoLimit) {
+		f.Limit = TimeLimit
 	}
 	fit := s.bestFit()
 	unexplained := s.cost >= failureCost
 	switch {
 	case unexplained && open == 0:
 		f.Open = 0
-		f.Bound = NoBound
+		f.Limit = NoLimit
 		f.Stops = s.unexplainedFailureLines(fit, "no run with these settings writes such a line")
-	case unexplained && c.diagnosis.Answer == symptom.Bug, f.Bound == BoundTime && len(fit.Schedule) == 0:
+	case unexplained && c.diagnosis.Answer == symptom.Bug, f.Limit == TimeLimit && len(fit.Schedule) == 0:
 		f.Open = max(f.Open, 1)
-		f.Bound = cmp.Or(f.Bound, BoundPlaces)
+		f.Limit = cmp.Or(f.Limit, PlaceLimit)
 		f.Stops = s.unexplainedFailureLines(fit, "the search was stopped before it found a run that writes it")
 		f.Diagnosis = symptom.Diagnosis{}
 	default:

@@ -11,14 +11,14 @@ import (
 // wording.
 type Tell struct {
 	engine.LogLine
-	Breaks bool // the schedule that breaks the property writes it, and the other does not
+	Violates bool // the schedule that breaks the property writes it, and the other does not
 }
 
 // findDistinguishingLine returns a log line that only one of two schedules writes, or nil. The schedule breaks
 // violates the property, and keeps does not. It prefers the last line up to the violation that keeps does not
 // write. The given logs lack the line: they leave out its level or its component, or it is missing.
-func findDistinguishingLine(m engine.Machine, property string, breaks, keeps engine.Schedule) *Tell {
-	until, all := linesOfSchedule(m, breaks, property)
+func findDistinguishingLine(m engine.Machine, property string, violates, keeps engine.Schedule) *Tell {
+	until, all := linesOfSchedule(m, violates, property)
 	_, kept := linesOfSchedule(m, keeps, property)
 	if only := subtractLines(until, kept); only != nil {
 		return &Tell{only[len(only)-1], true}
@@ -46,18 +46,18 @@ func subtractLines(lines, others []engine.LogLine) []engine.LogLine {
 // linesOfSchedule returns the lines that Ozone would write in a schedule. until has the lines up to the step that
 // violates the property, and all has every line.
 func linesOfSchedule(m engine.Machine, schedule engine.Schedule, property string) (until, all []engine.LogLine) {
-	broken := false
+	violated := false
 	for _, step := range engine.Replay(m, schedule).Steps {
 		for _, l := range step.Effects.Log {
 			if l.Level != engine.Note {
 				all = append(all, l)
 			}
 		}
-		if !broken {
+		if !violated {
 			until = slices.Clone(all)
 		}
 		for _, v := range step.Verdicts {
-			broken = broken || v.Property == property && v.Outcome == engine.Broken
+			violated = violated || v.Property == property && v.Outcome == engine.Broken
 		}
 	}
 	return until, all
@@ -68,6 +68,6 @@ func (j Judged) Tells() string {
 	if j.Tell == nil {
 		return "Ozone writes the same lines in both."
 	}
-	which := map[bool]string{true: "breaks", false: "keeps"}[j.Tell.Breaks]
+	which := map[bool]string{true: "breaks", false: "keeps"}[j.Tell.Violates]
 	return fmt.Sprintf("Only the run that %s it writes this line: %s", which, j.Tell.LogLine)
 }

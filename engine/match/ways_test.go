@@ -21,7 +21,7 @@ type way struct {
 var number = regexp.MustCompile(`\d`)
 
 // ways is a scenario whose states are places, of which one breaks its property.
-func ways(t *testing.T, broken int8, all ...way) *engine.Scenario {
+func ways(t *testing.T, violated int8, all ...way) *engine.Scenario {
 	t.Helper()
 	var actions []engine.Action[int8]
 	var anchors string
@@ -58,7 +58,7 @@ func ways(t *testing.T, broken int8, all ...way) *engine.Scenario {
 		View:    func(*int8, engine.Tallies) engine.View { return engine.View{} },
 		Properties: []engine.Property[int8]{
 			engine.Always("passable", "It does not pass the broken place", func(s *int8) engine.Reason {
-				if *s == broken {
+				if *s == violated {
 					return engine.Because("it is there")
 				}
 				return engine.Reason{}
@@ -129,16 +129,16 @@ func TestFollow(t *testing.T) {
 func TestTells(t *testing.T) {
 	s := ways(t, 2, way{"one", 0, 1, "b"}, way{"other", 0, 2, "c"}, way{"on", 1, 3, "a"}, way{"off", 2, 3, "a"})
 	p := fits(t, s, "a").Properties[0]
-	if p.Broken != match.Some {
-		t.Errorf("with different lines: %s of the schedules violate the property, want %s", p.Broken, match.Some)
+	if p.Violated != match.Some {
+		t.Errorf("with different lines: %s of the schedules violate the property, want %s", p.Violated, match.Some)
 	}
 	if want := "Only the run that breaks it writes this line: om INFO Log: c"; p.Tells() != want {
 		t.Errorf("Tells() = %q, want %q", p.Tells(), want)
 	}
 	s = ways(t, 2, way{"one", 0, 1, ""}, way{"other", 0, 2, ""}, way{"on", 1, 3, "a"}, way{"off", 2, 3, "a"})
 	p = fits(t, s, "a").Properties[0]
-	if p.Broken != match.Some {
-		t.Errorf("with the same lines: %s of the schedules violate the property, want %s", p.Broken, match.Some)
+	if p.Violated != match.Some {
+		t.Errorf("with the same lines: %s of the schedules violate the property, want %s", p.Violated, match.Some)
 	}
 	if want := "Ozone writes the same lines in both."; p.Tells() != want {
 		t.Errorf("Tells() = %q, want %q", p.Tells(), want)
@@ -159,7 +159,7 @@ func TestFewest(t *testing.T) {
 	if !f.Only {
 		t.Error("Only = false, want true: the other schedule has more missing lines")
 	}
-	if got := f.Properties[0].Broken; got != match.None {
+	if got := f.Properties[0].Violated; got != match.None {
 		t.Errorf("%s of the schedules that fit violate the property, want %s", got, match.None)
 	}
 }

@@ -109,7 +109,7 @@ func TestDefinitionInQuint(t *testing.T) {
 	}
 }
 
-func TestPropertyLeadsStageAndTimeline(t *testing.T) {
+func TestPropertyLeadsDiagramAndTimeline(t *testing.T) {
 	each := func(name, a, b string) string { return name + " = (a :> " + a + " @@ b :> " + b + ")" }
 	many := repeat(20, "; ", func(i int) string { return each(fmt.Sprint("extra", i), "0", "0") })
 	trace := tlcTrace(
@@ -123,9 +123,9 @@ func TestPropertyLeadsStageAndTimeline(t *testing.T) {
 	s := withSpecs(t, trace, "M", "Safe == imported /\\ lease /\\ term /\\ state")
 	run := replayed(s)
 	drawn := sceneAt(t, run, 3)
-	stage := outline(drawn)
-	if want := "a(imported lease state extra0 "; !strings.HasPrefix(stage, want) {
-		t.Errorf("the stage has %q, want the prefix %q", stage, want)
+	markup := outline(drawn)
+	if want := "a(imported lease state extra0 "; !strings.HasPrefix(markup, want) {
+		t.Errorf("the stage has %q, want the prefix %q", markup, want)
 	}
 	rows := drawn.Comparison.Rows
 	paths := repeat(len(rows), " ", func(i int) string { return rows[i].Path })

@@ -38,7 +38,7 @@ func failureName(t *read.Run) string {
 		return "Deadlock"
 	case kind == read.Error:
 		return t.Tool + " stopped"
-	case t.Finding.Rule != "" || !t.HasViolation():
+	case t.Finding.Property != "" || !t.HasViolation():
 		return ""
 	case kind == read.Invariant:
 		return "Invariant violated"

@@ -208,12 +208,12 @@ func violatedProperties(t *read.Run) []engine.Property[position] {
 	}
 	last := int32(len(t.States) - 1)
 	reason := engine.Because("{0:finding}", 0)
-	rule := t.PropertyTitle()
+	property := t.PropertyTitle()
 	if t.Ends == trace.Looping || t.Ends == trace.Stuttering || t.Finding.Kind == read.Property {
 		reason = engine.Because("{0:finding}", 1)
-		return []engine.Property[position]{engine.Eventually("rule", rule, func(*position) engine.Reason { return reason })}
+		return []engine.Property[position]{engine.Eventually("rule", property, func(*position) engine.Reason { return reason })}
 	}
-	return []engine.Property[position]{engine.Always("rule", rule, func(s *position) engine.Reason {
+	return []engine.Property[position]{engine.Always("rule", property, func(s *position) engine.Reason {
 		if s.At == last {
 			return reason
 		}

@@ -116,7 +116,7 @@ func TestWhereARunEnds(t *testing.T) {
 func TestOnlyTLCGivesTheVerdict(t *testing.T) {
 	const states = "Error: The behavior up to this point is:\nState 1: <Initial predicate>\n/\\ x = 0\n"
 	const verdict = "Error: Invariant Inv is violated.\n"
-	inv := recorded.Finding{Kind: recorded.Invariant, Rule: "Inv"}
+	inv := recorded.Finding{Kind: recorded.Invariant, Property: "Inv"}
 	const assertion = `The first argument of Assert evaluated to FALSE; the second argument was: "Invariant Fake is violated"`
 	for _, c := range []struct {
 		name, text string

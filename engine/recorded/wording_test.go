@@ -57,8 +57,8 @@ func TestErrorWithoutItsPrefix(t *testing.T) {
 	}
 }
 
-// TestFailureWithoutRuleHasLabel checks that no stand-in for a rule's name becomes a label of the timeline.
-func TestFailureWithoutRuleHasLabel(t *testing.T) {
+// TestFailureWithoutPropertyHasLabel checks that no stand-in for a rule's name becomes a label of the timeline.
+func TestFailureWithoutPropertyHasLabel(t *testing.T) {
 	for _, c := range []struct{ input, want string }{
 		{"quint-commit.itf.json", "End of trace"},
 		{"token.json", "End of trace"}, // a loop

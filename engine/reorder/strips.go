@@ -81,15 +81,15 @@ func stripsBetween(f *analysis.ExtendedRun, step, first, last int, setups []engi
 	source := &replaying{Source: analysis.Replaying(), machines: map[engine.Setup]engine.Machine{f.Setup: f.Trace.Machine}}
 	for to := first; to <= last; to++ {
 		run, ok := move(f, step, to)
-		var account *analysis.Result
+		var result *analysis.Result
 		if ok {
-			account = analysis.Analyze(source, address.Of(f.Setup.Scenario(), f.Setup, run.schedule).At(run.step))
-			account = withFailingTail(source, account.Under(setups[0]))
+			result = analysis.Analyze(source, address.Of(f.Setup.Scenario(), f.Setup, run.schedule).At(run.step))
+			result = withFailingTail(source, result.Under(setups[0]))
 		}
 		for i, setup := range setups {
 			var m Moment
 			if ok {
-				m = judge(withFailingTail(source, account.Under(setup)))
+				m = judge(withFailingTail(source, result.Under(setup)))
 			}
 			m.To = to
 			all[i].Setup = setup
@@ -102,23 +102,23 @@ func stripsBetween(f *analysis.ExtendedRun, step, first, last int, setups []engi
 // withFailingTail appends the tail's events to the schedule if only the tail fails (the outcome is
 // Open). The run itself then fails, so no search is needed to decide its outcome. Any other account
 // is returned unchanged.
-func withFailingTail(source analysis.Source, account *analysis.Result) *analysis.Result {
-	f := account.Extended
+func withFailingTail(source analysis.Source, result *analysis.Result) *analysis.Result {
+	f := result.Extended
 	if f.End != analysis.Open {
-		return account
+		return result
 	}
-	return analysis.Analyze(source, f.StepInto(account.At, f.Trace.Len()).At(account.At.Step))
+	return analysis.Analyze(source, f.StepInto(result.At, f.Trace.Len()).At(result.At.Step))
 }
 
 // judge returns the outcome of a run as a Moment. The account's address must be at the step of the moved event.
-func judge(account *analysis.Result) Moment {
-	f := account.Extended
-	step := account.At.Step
+func judge(result *analysis.Result) Moment {
+	f := result.Extended
+	step := result.At.Step
 	if !f.Trace.Steps[step].Happened() {
 		return Moment{}
 	}
-	box := verdict.OfEnding(account).Own()
-	m := Moment{Schedule: account.At.Schedule, Step: step, Outcome: f.End, Sign: box.Sign, Name: f.Trace.KeyEvent(step).Name}
+	box := verdict.OfEnding(result).Own()
+	m := Moment{Schedule: result.At.Schedule, Step: step, Outcome: f.End, Sign: box.Sign, Name: f.Trace.KeyEvent(step).Name}
 	if box.Sign == analysis.Bad {
 		m.Failure = box.Label
 	}

@@ -71,7 +71,7 @@ func Unmoved(a address.Address) address.Address { return a.At(a.Step) }
 // enterTail turns the steps that a.Tail counts into events of the schedule. If a shows two runs side by side, it
 // only limits a.Tail to the length of the longer tail.
 func enterTail(source analysis.Source, a address.Address) address.Address {
-	forecast := func(second bool) *analysis.ExtendedRun {
+	extended := func(second bool) *analysis.ExtendedRun {
 		return analysis.Analyze(source, a.Alone(second)).Extended
 	}
 	switch {
@@ -80,9 +80,9 @@ func enterTail(source analysis.Source, a address.Address) address.Address {
 	case a.Scenario.FromFile() || a.Play.Name != "":
 		return a.InTail(0)
 	case !a.ShowsPair():
-		return forecast(a.Look.Run == "b").StepInto(a, a.Step+a.Tail)
+		return extended(a.Look.Run == "b").StepInto(a, a.Step+a.Tail)
 	}
-	last := max(forecast(false).Trace.Len(), forecast(true).Trace.Len())
+	last := max(extended(false).Trace.Len(), extended(true).Trace.Len())
 	a.Tail = min(a.Tail, min(last, address.MaxEvents)-a.Step)
 	return a
 }
@@ -92,14 +92,14 @@ func findMove(source analysis.Source, strips StripCache, a address.Address) (*Mo
 	if a.Scenario.FromFile() || a.Compares() || a.Play.Name != "" {
 		return nil, "Only an event of a single run of a model can be moved."
 	}
-	account := analysis.Analyze(source, a)
-	f := account.Extended
+	result := analysis.Analyze(source, a)
+	f := result.Extended
 	if a.Step == 0 || !f.Trace.Steps[a.Step].Happened() {
 		return nil, fmt.Sprintf("No event happens at step %d, so none is moved.", a.Step)
 	}
 	m := &Move{Strips: strips(a, f, func() []reorder.Strip {
 		setups := []engine.Setup{a.Setup}
-		switch boxes := account.InEachVersion(true).Versions; len(boxes) {
+		switch boxes := result.InEachVersion(true).Versions; len(boxes) {
 		case 2:
 			setups = []engine.Setup{boxes[0].Setup, boxes[1].Setup}
 		case 3:

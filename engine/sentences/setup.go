@@ -42,14 +42,14 @@ func SetupVersions(setup engine.Setup) string {
 	isChangedByPatch := func(sw engine.Switch) bool {
 		return isAbsent(patched, sw) || !patched.Is(sw.Key, sw.Choices[0].Key)
 	}
-	asShipped := 0
+	unpatched := 0
 	for _, sw := range sc.Switches {
 		switch {
 		case !sw.Version || isAbsent(setup, sw):
 			continue
 		case setup.Is(sw.Key, sw.Choices[0].Key):
 			if !hasPatch || (!sc.FromFile() && isChangedByPatch(sw)) {
-				asShipped++
+				unpatched++
 			}
 			continue
 		}
@@ -68,7 +68,7 @@ func SetupVersions(setup engine.Setup) string {
 	switch {
 	case len(names) == 0:
 		return "unpatched"
-	case len(names) == 1 && asShipped == 0:
+	case len(names) == 1 && unpatched == 0:
 		return onlyVersion
 	case len(names) == 1:
 		return onlyVersion + " on " + JoinWithAnd(components[names[0]]) + " only"
@@ -76,7 +76,7 @@ func SetupVersions(setup engine.Setup) string {
 	for i, name := range names {
 		names[i] = name + " on " + JoinWithAnd(components[name])
 	}
-	if asShipped > 0 {
+	if unpatched > 0 {
 		names = append(names, "the rest unpatched")
 	}
 	return "with " + strings.Join(names, ", ")

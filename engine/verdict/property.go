@@ -30,11 +30,11 @@ func OfProperty(setup engine.Setup, a explore.Answer) Property {
 		return Property{Inconclusive, "?", "no answer yet"}
 	case a.Verdict == engine.Holds:
 		return Property{Safe, "✓", "holds"}
-	case a.Verdict == engine.Reached && a.Unpromised: // such as the dead end of a graph
+	case a.Verdict == engine.Reached && a.Optional: // such as the dead end of a graph
 		return Property{Passes, "·", "can happen"}
 	case a.Verdict == engine.Reached:
 		return Property{Safe, "✓", "can happen"}
-	case a.Unpromised:
+	case a.Optional:
 		return Property{Passes, "○", "not required"}
 	case a.Verdict == engine.NotReached && setup.Scenario().Origin == engine.OriginGraph: // it may lack states of its model
 		return Property{Fails, "✕", "not in this file"}
@@ -44,7 +44,7 @@ func OfProperty(setup engine.Setup, a explore.Answer) Property {
 	if a.Kind == engine.KindEventually && !setup.Scenario().FromFile() {
 		// A longer counterexample may be a real failure, so such a property does not hold either.
 		excuse := storedTableOf(setup.Scenario()).check.Excuse(setup, a)
-		if excuse.Budget != "" {
+		if excuse.Bound != "" {
 			return Property{Inconclusive, "?", "inconclusive within the model's bounds"}
 		}
 		if excuse.Awaited != "" {

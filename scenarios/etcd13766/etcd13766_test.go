@@ -77,20 +77,20 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 	return nil
 }
 
-func TestSceneMarksHarmAndCause(t *testing.T) {
+func TestSceneMarksFailureAndCause(t *testing.T) {
 	for _, c := range []struct {
-		preset      string
-		harm, cause []string
+		preset         string
+		failure, cause []string
 	}{
 		{
-			preset: "report",
-			harm:   []string{"m2 Backend in memory: key b, absent", "m2 Backend on disk: key b, absent"},
-			cause:  []string{"m2 Backend on disk: consistent index 2"},
+			preset:  "report",
+			failure: []string{"m2 Backend in memory: key b, absent", "m2 Backend on disk: key b, absent"},
+			cause:   []string{"m2 Backend on disk: consistent index 2"},
 		},
 		{
-			preset: "limit",
-			harm:   []string{"m2 Backend in memory: key a, written twice", "m2 Revision: 4"},
-			cause:  []string{"m2 Backend on disk: consistent index 0"},
+			preset:  "limit",
+			failure: []string{"m2 Backend in memory: key a, written twice", "m2 Revision: 4"},
+			cause:   []string{"m2 Backend on disk: consistent index 0"},
 		},
 		{preset: "patched"},
 	} {
@@ -99,10 +99,10 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 			t.Fatal(err)
 		}
 		drawing, _ := engine.Replay(setup.Machine(), schedule).Scene(len(schedule))
-		harm := enginetest.Flagged(drawing, scene.Harm)
+		failure := enginetest.Flagged(drawing, scene.Harm)
 		cause := enginetest.Flagged(drawing, scene.Cause)
-		if !slices.Equal(harm, c.harm) || !slices.Equal(cause, c.cause) {
-			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, harm, cause, c.harm, c.cause)
+		if !slices.Equal(failure, c.failure) || !slices.Equal(cause, c.cause) {
+			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, failure, cause, c.failure, c.cause)
 		}
 	}
 }

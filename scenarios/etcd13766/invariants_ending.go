@@ -10,9 +10,9 @@ func (n narrator) isRestored(at engine.Moment) bool {
 	return n.everyKeyIsOnDisk(s).Well() && n.noWriteIsRepeated(s).Well() && n.diskIndexMatchesData(s).Well()
 }
 
-// spentBudgets returns "crashes" if the setup allows crashes, the run has used them all, and a member could
+// reachedBounds returns "crashes" if the setup allows crashes, the run has used them all, and a member could
 // otherwise crash again.
-func (m *model) spentBudgets(at engine.State) string {
+func (m *model) reachedBounds(at engine.State) string {
 	s := at.(state)
 	isUsedUp := m.maxCrashes > 0 && int(s.crashCount) == m.maxCrashes
 	s.crashCount = 0

@@ -25,7 +25,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Cause:  n.causeText,
 				Held:   n.timingText,
 				Patch:  n.patchText,
-				Broken: n.harmText("%s skips entry %d, and loses key %s"),
+				Broken: n.failureText("%s skips entry %d, and loses key %s"),
 				Threat: n.threatText("%s will skip entry %d, and lose key %s"),
 				Effect: kit.Text("The member goes on serving without a key that is committed."),
 			},
@@ -36,7 +36,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Cause:  n.causeText,
 				Held:   n.timingText,
 				Patch:  n.patchText,
-				Broken: n.harmText("%s applies entry %d again, and writes key %s twice"),
+				Broken: n.failureText("%s applies entry %d again, and writes key %s twice"),
 				Threat: n.threatText("%s will apply entry %d again, and write key %s twice"),
 				Effect: kit.Text("The member's revision is higher than its WAL implies."),
 			},
@@ -52,9 +52,9 @@ func newEnding(setup engine.Setup) engine.Ending {
 			},
 		},
 		IsRestored: n.isRestored,
-		Spent:      n.spentBudgets,
+		Spent:      n.reachedBounds,
 		Well:       n.goodEndingText,
-		Acts:       n.describeChangeFromShipped,
+		Acts:       n.describeChangeFromUnpatched,
 		Instead:    n.describeBlockedEvent,
 	}
 }
@@ -90,19 +90,19 @@ func (n narrator) culpritEntry(at engine.Moment) (i, entry int) {
 	return n.findEntry(s, (*member).isIndexBehind)
 }
 
-// harmText returns a function that fills the member, the entry and the key of the harm into format.
-func (n narrator) harmText(format string) func(engine.Moment) string {
+// failureText returns a function that fills the member, the entry and the key of the harm into format.
+func (n narrator) failureText(format string) func(engine.Moment) string {
 	return func(at engine.Moment) string {
 		i, e := n.culpritEntry(at)
 		return fmt.Sprintf(format, members[i].Name, e+1, keys[e])
 	}
 }
 
-// threatText is like harmText, but its function returns "" until the member's disk is wrong.
+// threatText is like failureText, but its function returns "" until the member's disk is wrong.
 func (n narrator) threatText(format string) func(engine.Moment) string {
 	return func(at engine.Moment) string {
 		i, e := n.culpritEntry(at)
-		return kit.Only(isTorn(&stateAt(at, at.Step).members[i], e), n.harmText(format)(at))
+		return kit.Only(isTorn(&stateAt(at, at.Step).members[i], e), n.failureText(format)(at))
 	}
 }
 
@@ -202,12 +202,12 @@ func (n narrator) goodEndingText(at engine.Moment) string {
 	return "each member writes every key exactly once"
 }
 
-func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Trace) string {
-	if !kit.Happens(at.Trace, at.Step, "commit", "defragment") || !shipped.Steps[at.Step].Happened() {
+func (n narrator) describeChangeFromUnpatched(at engine.Moment, unpatched engine.Trace) string {
+	if !kit.Happens(at.Trace, at.Step, "commit", "defragment") || !unpatched.Steps[at.Step].Happened() {
 		return ""
 	}
 	s := stateAt(at, at.Step)
-	other := engine.StateAt[state](shipped, at.Step)
+	other := engine.StateAt[state](unpatched, at.Step)
 	for i := range n.memberCount {
 		here, there := s.members[i].disk.consistentIndex, other.members[i].disk.consistentIndex
 		if here != there && members[i].Name == at.Trace.Event(at.Step).Component {

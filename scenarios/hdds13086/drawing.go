@@ -55,7 +55,7 @@ func (m *model) datanodeNode(s *state, c scene.Context) scene.Node {
 	key.Essential = true
 	drops := c.Tallies["d1/silent/merged"]
 	dropped := scene.ValuePlace("Dropped as duplicates", scene.Item{Text: fmt.Sprint(drops), Cells: []string{"d1/silent/merged"},
-		Flag: scene.Cause.If(drops > 0 && !m.rules.Version.PeersInKey && isPeerRuleBroken(c))})
+		Flag: scene.Cause.If(drops > 0 && !m.rules.Version.PeersInKey && isPeerPropertyViolated(c))})
 	return scene.Node{
 		Key:    "d1",
 		Role:   "DATANODE",
@@ -70,8 +70,10 @@ func drawOwnReplica(s *state, twice bool) scene.Place {
 		Items: []scene.Item{{Text: "c1", Sub: writers, Look: scene.Disk, Flag: scene.Harm.If(twice), Cells: []string{"d1/running"}}}}
 }
 
-// isPeerRuleBroken reports whether a rule is broken that promises that d1 asks each listed peer.
-func isPeerRuleBroken(c scene.Context) bool { return c.IsBroken("no-lost-peer", "asked-in-the-end") }
+// isPeerPropertyViolated reports whether a rule is broken that promises that d1 asks each listed peer.
+func isPeerPropertyViolated(c scene.Context) bool {
+	return c.IsBroken("no-lost-peer", "asked-in-the-end")
+}
 
 // peerNode shows whether a peer has a replica of c1, and whether d1 has asked it.
 func peerNode(s *state, i int, c scene.Context) scene.Node {
@@ -90,7 +92,7 @@ func peerNode(s *state, i int, c scene.Context) scene.Node {
 		asked.Text = "yes"
 	case s.listedPeers[i] && s.d1.Idle():
 		asked.Text = "no"
-		asked.Flag = scene.Harm.If(isPeerRuleBroken(c))
+		asked.Flag = scene.Harm.If(isPeerPropertyViolated(c))
 	case s.listedPeers[i]:
 		asked.Text = "not yet"
 		asked.Look = scene.Held

@@ -18,9 +18,9 @@ func hasGivenUp(at engine.Moment) bool {
 	return kit.Onset(at.Harm, func(step int) bool { return kit.Happens(at.Trace, step, "give-up") }) >= 0
 }
 
-// spentBudgets names the bounds that a state has reached: "commands" once SCM has sent all its commands, and "moves"
+// reachedBounds names the bounds that a state has reached: "commands" once SCM has sent all its commands, and "moves"
 // once the replica has moved.
-func spentBudgets(at engine.State) string {
+func reachedBounds(at engine.State) string {
 	s := at.(state)
 	return kit.Budgets(kit.Only(s.commandsLeft == 0, "commands"), kit.Only(s.hasMoved, "moves"))
 }

@@ -49,7 +49,7 @@ func Scenario() *engine.Scenario {
 			{Refusal: "this run has no more commands"},
 			{Refusal: "the replica has moved already"},
 		},
-		Challenges: append(challenges(), lessonChallenges()...),
+		Challenges: append(challenges(), walkthroughChallenges()...),
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,

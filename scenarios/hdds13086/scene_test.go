@@ -40,22 +40,22 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 	return nil
 }
 
-func TestSceneMarksHarmAndCause(t *testing.T) {
+func TestSceneMarksFailureAndCause(t *testing.T) {
 	for _, c := range []struct {
-		preset      string
-		harm, cause []string
+		preset         string
+		failure, cause []string
 	}{
 		{
 			preset: "report",
-			harm: []string{
+			failure: []string{
 				"d1 Running: reconcile c1, with d2 and d3",
 				"d1 Running: reconcile c1, with d2 and d4",
 				"d1 Replica: c1, 2 tasks write",
 			},
 			cause: []string{"d1 Compared by: container, peers"},
 		},
-		{preset: "limit", harm: []string{"d4 Asked by d1: no"}, cause: []string{"d1 Dropped as duplicates: 1"}},
-		{preset: "gives-up", harm: []string{"d2 Asked by d1: no"}},
+		{preset: "limit", failure: []string{"d4 Asked by d1: no"}, cause: []string{"d1 Dropped as duplicates: 1"}},
+		{preset: "gives-up", failure: []string{"d2 Asked by d1: no"}},
 		{preset: "patched"},
 	} {
 		setup, schedule, err := hdds13086.Scenario().Preset(c.preset)
@@ -63,10 +63,10 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 			t.Fatal(err)
 		}
 		drawing, _ := engine.Replay(setup.Machine(), schedule).Scene(len(schedule))
-		harm := enginetest.Flagged(drawing, scene.Harm)
+		failure := enginetest.Flagged(drawing, scene.Harm)
 		cause := enginetest.Flagged(drawing, scene.Cause)
-		if !slices.Equal(harm, c.harm) || !slices.Equal(cause, c.cause) {
-			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, harm, cause, c.harm, c.cause)
+		if !slices.Equal(failure, c.failure) || !slices.Equal(cause, c.cause) {
+			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, failure, cause, c.failure, c.cause)
 		}
 	}
 }

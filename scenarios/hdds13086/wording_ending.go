@@ -38,7 +38,7 @@ func ending(u engine.Setup) engine.Ending {
 			return "d1 missed " + missedPeer(at) + " at first. A later command has made it ask that peer."
 		},
 		Well: kit.Text("d1 runs one task at a time, and asks every listed peer"),
-		Acts: patchEffect, Spent: spentBudgets,
+		Acts: patchEffect, Spent: reachedBounds,
 	}
 }
 
@@ -74,8 +74,8 @@ func missEffect(at engine.Moment) string {
 }
 
 // patchEffect returns how a step differs from the same step in the unpatched run, or "".
-func patchEffect(at engine.Moment, shipped engine.Trace) string {
-	here, there := &engine.StateAt[state](at.Trace, at.Step).d1, &engine.StateAt[state](shipped, at.Step).d1
+func patchEffect(at engine.Moment, unpatched engine.Trace) string {
+	here, there := &engine.StateAt[state](at.Trace, at.Step).d1, &engine.StateAt[state](unpatched, at.Step).d1
 	switch action := at.Trace.Event(at.Step).Action; {
 	case action == "dispatch" && len(here.In(datanode.Waiting)) < len(there.In(datanode.Waiting)):
 		return "d1 drops the command as a duplicate, where it would have queued a second task"

@@ -66,29 +66,29 @@ func replay(t *testing.T, preset string) engine.Trace {
 	return engine.Replay(setup.Machine(), schedule).Ended()
 }
 
-func TestHarmAndCause(t *testing.T) {
+func TestFailureAndCause(t *testing.T) {
 	for _, tt := range []struct {
-		preset      string
-		harm, cause []string
+		preset         string
+		failure, cause []string
 	}{
 		{
-			preset: "gap",
-			harm:   []string{"om1 Raft log: transaction index 1", "om1 Transaction index: 1, in RocksDB"},
-			cause:  []string{"om1 Applied index: 1, in memory"},
+			preset:  "gap",
+			failure: []string{"om1 Raft log: transaction index 1", "om1 Transaction index: 1, in RocksDB"},
+			cause:   []string{"om1 Applied index: 1, in memory"},
 		},
 		{
-			preset: "report",
-			harm:   []string{"om1 Result: IllegalArgumentException"},
-			cause:  []string{"om1 Raft log: transaction index 1", "om1 Transaction index: 1, in RocksDB", "om1 RocksDB: key data, updateID 3"},
+			preset:  "report",
+			failure: []string{"om1 Result: IllegalArgumentException"},
+			cause:   []string{"om1 Raft log: transaction index 1", "om1 Transaction index: 1, in RocksDB", "om1 RocksDB: key data, updateID 3"},
 		},
-		{preset: "two-names", harm: []string{"om1 Result: entry 4: KEY_ALREADY_EXISTS", "om1 RocksDB: key tmp, updateID 3"}},
-		{preset: "lost-blocks", harm: []string{"om1 Result: entry 4: KEY_ALREADY_EXISTS", "om1 To be deleted: new blocks"}},
+		{preset: "two-names", failure: []string{"om1 Result: entry 4: KEY_ALREADY_EXISTS", "om1 RocksDB: key tmp, updateID 3"}},
+		{preset: "lost-blocks", failure: []string{"om1 Result: entry 4: KEY_ALREADY_EXISTS", "om1 To be deleted: new blocks"}},
 		{preset: "patched"},
 	} {
 		run := replay(t, tt.preset)
 		drawing, _ := run.Scene(len(run.Steps) - 1)
-		if got := enginetest.Flagged(drawing, scene.Harm); !slices.Equal(got, tt.harm) {
-			t.Errorf("%s: the harm is %q, want %q", tt.preset, got, tt.harm)
+		if got := enginetest.Flagged(drawing, scene.Harm); !slices.Equal(got, tt.failure) {
+			t.Errorf("%s: the harm is %q, want %q", tt.preset, got, tt.failure)
 		}
 		if got := enginetest.Flagged(drawing, scene.Cause); !slices.Equal(got, tt.cause) {
 			t.Errorf("%s: the cause is %q, want %q", tt.preset, got, tt.cause)

@@ -10,9 +10,9 @@ func (n narrator) isRestored(at engine.Moment) bool {
 	return n.everyOMFlushesLog(s).Well() && n.flushedDataAgrees(s).Well() && n.liveBlocksAreKept(s).Well()
 }
 
-// spentBudgets names the bound on shutdowns if an OM could stop now, except that it has already stopped once. With
+// reachedBounds names the bound on shutdowns if an OM could stop now, except that it has already stopped once. With
 // crash=on it names the bound on crashes too.
-func (m *model) spentBudgets(at engine.State) string {
+func (m *model) reachedBounds(at engine.State) string {
 	s := at.(state)
 	mayCrash := m.setup.Is("crash", "on")
 	for x := range int8(omCount) {

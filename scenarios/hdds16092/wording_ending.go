@@ -16,11 +16,11 @@ func newEnding(setup engine.Setup) engine.Ending {
 	n := narrator{newModel(setup)}
 	patch := kit.TextIf(func(at engine.Moment) bool { return culpritOM(at) >= 0 },
 		"A Ratis snapshot writes only a higher index, under a lock that keeps flushes out. It does not repair an index that is too low already.")
-	withLowIndexCause := func(r engine.RuleEnding, broken, threat string) engine.RuleEnding {
+	withLowIndexCause := func(r engine.RuleEnding, violated, threat string) engine.RuleEnding {
 		r.Cause = n.lowIndexCause
 		r.Held = n.timingText
 		r.Patch = patch
-		r.Broken = culpritText(broken)
+		r.Broken = culpritText(violated)
 		r.Threat = threatText(threat)
 		return r
 	}
@@ -42,7 +42,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 			{Name: "index-true", IsCause: true},
 		},
 		Synopsis:   n.summarize,
-		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEndingText, Acts: n.describeChangeFromShipped,
+		IsRestored: n.isRestored, Spent: n.reachedBounds, Well: n.goodEndingText, Acts: n.describeChangeFromUnpatched,
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "agreement" && n.isRestored(at) },
 			"An OM responded differently when it applied an entry again. All OMs have the same data."),
 		UpgradedTo: n.upgrades(),
@@ -183,11 +183,11 @@ func (n narrator) goodEndingText(at engine.Moment) string {
 	return "every transaction index covers what is flushed"
 }
 
-func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Trace) string {
+func (n narrator) describeChangeFromUnpatched(at engine.Moment, unpatched engine.Trace) string {
 	s := stateAt(at, at.Step)
-	other := engine.StateAt[state](shipped, at.Step)
+	other := engine.StateAt[state](unpatched, at.Step)
 	for x := range s.oms {
-		was := engine.StateAt[state](shipped, at.Step-1).oms[x].Index
+		was := engine.StateAt[state](unpatched, at.Step-1).oms[x].Index
 		if here, there := s.oms[x].Index, other.oms[x].Index; here == was && there < was {
 			return fmt.Sprintf("%s keeps transaction index %d, where it would have lowered it to %d", omArgs[x].Name, here, there)
 		}

@@ -149,8 +149,8 @@ func (w *nodeDrawing) taskFlag(p datanode.Place, c datanode.Command) scene.Flag 
 	return scene.Harm.If(c.Has(datanode.Deposed) && w.context.IsBroken("no-stale-start"))
 }
 
-// lossBreaksRule reports whether the loss of a command breaks a rule now.
-func (w *nodeDrawing) lossBreaksRule(f fate) bool {
+// lossViolatesProperty reports whether the loss of a command breaks a rule now.
+func (w *nodeDrawing) lossViolatesProperty(f fate) bool {
 	switch f.stage {
 	case lost:
 		return w.context.IsBroken("no-lost-command", "processed-in-the-end", "repaired-in-the-end")
@@ -202,7 +202,7 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 	}
 	for container := int8(1); int(container) <= w.containerCount; container++ {
 		f := w.s.fateOf(w.node, container, work)
-		item := scene.Item{Text: containerName(container), Look: scene.Absent, Flag: scene.Harm.If(w.lossBreaksRule(f)),
+		item := scene.Item{Text: containerName(container), Look: scene.Absent, Flag: scene.Harm.If(w.lossViolatesProperty(f)),
 			Cells: []string{w.taskCellKey(container, work), w.name + "/processed/" + containerName(container)}}
 		switch f.stage {
 		case notSent:

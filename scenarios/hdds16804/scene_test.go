@@ -112,10 +112,10 @@ func sceneAt(t *testing.T, preset string, step int) scene.Scene {
 	return drawing
 }
 
-func TestSceneMarksHarmAndCause(t *testing.T) {
+func TestSceneMarksFailureAndCause(t *testing.T) {
 	for _, c := range []struct {
-		preset      string
-		harm, cause []string
+		preset         string
+		failure, cause []string
 	}{
 		{"report", []string{"d1 Containers: c11, not done"}, []string{"d1 Dropped as a duplicate: c11, term 2"}},
 		{"limit", []string{"d1 Containers: c1, not done"}, []string{"d1 Duplicates: replicate c1 to d2, term 1"}},
@@ -123,10 +123,10 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		{"patched", nil, nil},
 	} {
 		drawing := sceneAt(t, c.preset, -1)
-		harm := enginetest.Flagged(drawing, scene.Harm)
+		failure := enginetest.Flagged(drawing, scene.Harm)
 		cause := enginetest.Flagged(drawing, scene.Cause)
-		if !slices.Equal(harm, c.harm) || !slices.Equal(cause, c.cause) {
-			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, harm, cause, c.harm, c.cause)
+		if !slices.Equal(failure, c.failure) || !slices.Equal(cause, c.cause) {
+			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, failure, cause, c.failure, c.cause)
 		}
 	}
 }

@@ -13,9 +13,9 @@ import (
 	"interleave/scenarios/hdds16810"
 )
 
-// broken lists the always-properties that a search found broken, with the
+// violated lists the always-properties that a search found broken, with the
 // length of the shortest schedule.
-func broken(r explore.Result) map[string]int {
+func violated(r explore.Result) map[string]int {
 	all := map[string]int{}
 	for _, a := range r.Answers {
 		if a.Kind == engine.KindAlways && a.Verdict == engine.Broken {
@@ -49,7 +49,7 @@ func TestLargeGrains(t *testing.T) {
 		{"cap-race grain=fine-2", map[string]int{"bcsid-held": 10, "bcsid-good": 10}},
 		{"cap-b commands=2", map[string]int{"bcsid-held": 14, "bcsid-good": 14, "closed-complete": 16, "source-complete": 16}},
 	} {
-		if got := broken(search(t, c.setup)); !maps.Equal(got, c.want) {
+		if got := violated(search(t, c.setup)); !maps.Equal(got, c.want) {
 			t.Errorf("%s: broken %v, want %v", c.setup, got, c.want)
 		}
 	}
@@ -89,7 +89,7 @@ func raisesMore(t *testing.T, words string) bool {
 	t.Helper()
 	for start := range 25 {
 		setup := fmt.Sprintf("%s lockstep=on grain=round d2-start=%d d3-start=%d", words, start/5, start%5)
-		if _, is := broken(search(t, setup))["patch-only-lowers"]; is {
+		if _, is := violated(search(t, setup))["patch-only-lowers"]; is {
 			return true
 		}
 	}

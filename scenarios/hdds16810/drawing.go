@@ -48,13 +48,13 @@ func (m *model) drawLockstepScene(p *statePair, c scene.Context) scene.Scene {
 	drawing := m.drawScene(&p.here, c)
 	datanodes := drawing.Nodes[len(drawing.Nodes)-m.nodeCount:]
 	for i := range datanodes {
-		here, shipped := &p.here.nodes[i].replica, &p.shipped.nodes[i].replica
+		here, unpatched := &p.here.nodes[i].replica, &p.unpatched.nodes[i].replica
 		places := datanodes[i].Places
 		bcsid := &places[slices.IndexFunc(places, func(p scene.Place) bool { return p.Title == bcsidTitle })]
-		if unpatched := numberOrDash(shipped.BCSID, shipped.State != datanode.NoReplica); unpatched != bcsid.Items[0].Text {
+		if unpatched := numberOrDash(unpatched.BCSID, unpatched.State != datanode.NoReplica); unpatched != bcsid.Items[0].Text {
 			bcsid.Hint = "unpatched: " + unpatched
 		}
-		if c.IsBroken("patch-only-lowers") && *here != *shipped && here.BCSID >= shipped.BCSID {
+		if c.IsBroken("patch-only-lowers") && *here != *unpatched && here.BCSID >= unpatched.BCSID {
 			bcsid.Items[0].Flag = scene.Harm
 		}
 	}

@@ -45,7 +45,7 @@ func (m *model) pairPanels() []engine.PanelView[statePair] {
 				for j := range built.Tables {
 					if table := &built.Tables[j]; i < m.nodeCount && table.Key == "container" {
 						table.Cells = append(table.Cells, engine.Cell{Key: "bcsid-shipped", Label: "container BCSID, all unpatched",
-							Value: numberValue(p.shipped.nodes[i].replica.BCSID, p.shipped.nodes[i].replica.State != datanode.NoReplica), Pinned: true})
+							Value: numberValue(p.unpatched.nodes[i].replica.BCSID, p.unpatched.nodes[i].replica.State != datanode.NoReplica), Pinned: true})
 					}
 				}
 				return built
@@ -53,7 +53,7 @@ func (m *model) pairPanels() []engine.PanelView[statePair] {
 			Reads: func(part, p *statePair) {
 				panel.Reads(&part.here, &p.here)
 				if i < m.nodeCount {
-					part.shipped.nodes[i].replica = p.shipped.nodes[i].replica
+					part.unpatched.nodes[i].replica = p.unpatched.nodes[i].replica
 				}
 			},
 		})

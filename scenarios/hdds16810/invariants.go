@@ -246,16 +246,16 @@ func (m *model) lockstepProperty() engine.Property[statePair] {
 // container BCSID may be lower.
 func (m *model) patchOnlyLowers(p *statePair) engine.Reason {
 	for i := range m.nodeCount {
-		here, shipped := p.here.nodes[i].replica, p.shipped.nodes[i].replica
-		if here.BCSID > shipped.BCSID {
+		here, unpatched := p.here.nodes[i].replica, p.unpatched.nodes[i].replica
+		if here.BCSID > unpatched.BCSID {
 			format := "d{0} has container BCSID {1} here, and {2} in the unpatched run alongside"
 			if m.firstClaimedChunkNotHeld(&here) == noChunk {
 				format = "d{0} has container BCSID {1} here, and {2} with the newest unpatched code. Only this comparison fails: d{0} has the data"
 			}
-			return engine.Because(format, i+1, int(here.BCSID), int(shipped.BCSID))
+			return engine.Because(format, i+1, int(here.BCSID), int(unpatched.BCSID))
 		}
-		here.BCSID = shipped.BCSID
-		if here != shipped {
+		here.BCSID = unpatched.BCSID
+		if here != unpatched {
 			return engine.Because("d{0} has other data than in the unpatched run alongside", i+1)
 		}
 	}

@@ -106,9 +106,9 @@ func (n narrator) harmlessDifference(at engine.Moment) string {
 	return ""
 }
 
-// spentBudgets names the bounds that block an event in this state: "commands" if a datanode could otherwise
+// reachedBounds names the bounds that block an event in this state: "commands" if a datanode could otherwise
 // reconcile again, and "failed calls" if another call could otherwise fail.
-func (m *model) spentBudgets(at engine.State) string {
+func (m *model) reachedBounds(at engine.State) string {
 	s := ownState(at)
 	lacksCommand := func(d node) bool {
 		return d.commandsLeft == 0 && d.replica.State != datanode.NoReplica && d.task.Phase == datanode.ReconcileIdle

@@ -3,7 +3,7 @@ package hdds16810
 import "interleave/engine"
 
 // statePair is the state after one schedule in two setups: this one, and the same without the patch.
-type statePair struct{ here, shipped state }
+type statePair struct{ here, unpatched state }
 
 // lockstepMachine returns the machine that runs both setups side by side.
 func (m *model) lockstepMachine() engine.Machine {
@@ -44,9 +44,9 @@ func lockstepAction(a, twin action) engine.Action[statePair] {
 	raise := a.Name == "raise"
 	serve := a.Name == "serve"
 	c.Unless = func(p *statePair, at engine.At) engine.Reason {
-		here, shipped := a.Unless(&p.here, at), twin.Unless(&p.shipped, at)
+		here, unpatched := a.Unless(&p.here, at), twin.Unless(&p.unpatched, at)
 		switch {
-		case shipped.Well() && (here.Well() || raise):
+		case unpatched.Well() && (here.Well() || raise):
 			return engine.Reason{}
 		case !here.Well() || raise || serve:
 			return here
@@ -54,8 +54,8 @@ func lockstepAction(a, twin action) engine.Action[statePair] {
 		return engine.Because("without the patch, it first raises its BCSID")
 	}
 	c.Do = func(p *statePair, at engine.At, r *engine.Recorder) {
-		if twin.Unless(&p.shipped, at).Well() {
-			twin.Do(&p.shipped, at, nil)
+		if twin.Unless(&p.unpatched, at).Well() {
+			twin.Do(&p.unpatched, at, nil)
 		}
 		if a.Unless(&p.here, at).Well() {
 			a.Do(&p.here, at, r)
@@ -66,7 +66,7 @@ func lockstepAction(a, twin action) engine.Action[statePair] {
 			if a.Unless(&p.here, at).Well() {
 				return a.Says(&p.here, at)
 			}
-			w := twin.Says(&p.shipped, at)
+			w := twin.Says(&p.unpatched, at)
 			w.Sentence += ", but only in the unpatched run alongside"
 			return w
 		}

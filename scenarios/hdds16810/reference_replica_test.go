@@ -56,20 +56,20 @@ type refItem struct {
 	flag   map[int]bool // unhealthy at the peer
 }
 
-// harm damages "b0c1" or "b0".
-func (p *refReplica) harm(part, harm string) {
+// failure damages "b0c1" or "b0".
+func (p *refReplica) failure(part, failure string) {
 	block := p.blocks[int(part[1]-'0')]
-	if harm == "gone" {
+	if failure == "gone" {
 		block.noFile = true
 		for c := range block.chunks {
 			block.chunks[c] = "missing"
 		}
 		return
 	}
-	block.chunks[int(part[3]-'0')] = harm
+	block.chunks[int(part[3]-'0')] = failure
 	for c := range block.chunks {
-		if harm == "missing" && c > int(part[3]-'0') { // the file is cut there
-			block.chunks[c] = harm
+		if failure == "missing" && c > int(part[3]-'0') { // the file is cut there
+			block.chunks[c] = failure
 		}
 	}
 }

@@ -234,7 +234,7 @@ func (r *reference) Do(event string) {
 	case "place":
 		n.refReplica = refReplica{state: "QUASI_CLOSED", origin: i, blocks: map[int]*refBlock{}, tree: refTree{}}
 	case "damage":
-		n.harm(f[2], f[3])
+		n.failure(f[2], f[3])
 	case "upgrade":
 		n.upgraded = true
 	default:

@@ -105,12 +105,12 @@ func (r *reference) committed(b int) int { return r.commit(b, 1) }
 func (r *reference) replica(number int, start string) refReplica {
 	p := refReplica{state: r.container, origin: number, blocks: map[int]*refBlock{}}
 	whole := 99
-	harm := ""
+	failure := ""
 	part := ""
 	if n, err := strconv.Atoi(start); err == nil {
 		whole = n
 	} else if start != "b1-only" {
-		harm, part, _ = strings.Cut(start, "-")
+		failure, part, _ = strings.Cut(start, "-")
 	}
 	for b := range r.blocks {
 		for c := range 2 {
@@ -133,8 +133,8 @@ func (r *reference) replica(number int, start string) refReplica {
 			p.tree.put(b, c, refLeaf{"good", true})
 		}
 	}
-	if harm != "" {
-		p.harm(part, harm)
+	if failure != "" {
+		p.failure(part, failure)
 		p.scan(number)
 	}
 	return p

@@ -52,16 +52,16 @@ func TestTitlesSayAllThatRulesDemand(t *testing.T) {
 	}
 	schedule, _ := s.Schedule("st1-2-3.st2-1-3.st3-1-2.f1-2.f1-3.f2-1.rp2-1-0.rp2-1-1.ra2.sc1.fr3-1-i.f3-2.wt2.f2-3.sc2.sc3")
 	run := engine.Replay(setup.Machine(), schedule).Ended()
-	broken := run.Broken(run.Len())
-	if len(broken) != 3 {
-		t.Fatalf("%d rules are broken, want the three about the end", len(broken))
+	violated := run.Broken(run.Len())
+	if len(violated) != 3 {
+		t.Fatalf("%d rules are broken, want the three about the end", len(violated))
 	}
-	for _, v := range broken {
+	for _, v := range violated {
 		if !strings.HasPrefix(v.Title, "Every replica gets all chunks") {
 			t.Errorf("%q is broken only because %s", v.Title, v.Reason)
 		}
 	}
-	if cell, _ := run.View(run.Len()).Cell(broken[0].Cells[0]); cell.Said() != "missing" {
+	if cell, _ := run.View(run.Len()).Cell(violated[0].Cells[0]); cell.Said() != "missing" {
 		t.Errorf("the chunk that d3 never gets is %q, want missing", cell.Said())
 	}
 }

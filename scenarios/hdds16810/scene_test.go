@@ -72,7 +72,7 @@ func replay(t *testing.T, preset string) engine.Trace {
 	return engine.Replay(setup.Machine(), schedule).Ended()
 }
 
-func TestSceneMarksHarm(t *testing.T) {
+func TestSceneMarksFailure(t *testing.T) {
 	for preset, want := range map[string][]string{
 		"report": {"scm Would close: d3", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4", "d3 Container BCSID: 4"},
 		"release": {
@@ -229,9 +229,9 @@ func TestReplicaDifference(t *testing.T) {
 	}
 }
 
-// TestHarmfulCloseIsMarked checks that the mark is on the close of the incomplete replica, while that
+// TestFailingCloseIsMarked checks that the mark is on the close of the incomplete replica, while that
 // of the complete one is still on its way.
-func TestHarmfulCloseIsMarked(t *testing.T) {
+func TestFailingCloseIsMarked(t *testing.T) {
 	s := hdds16810.Scenario()
 	task, _ := s.Challenge("lesson")
 	events, _ := s.Schedule(task.Start + "." + task.Solution)

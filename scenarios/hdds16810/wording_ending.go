@@ -36,7 +36,7 @@ func ending(u engine.Setup) engine.Ending {
 		},
 		IsRestored:     n.isRestored,
 		UsedUp:         n.missingCommands, // the bound on commands keeps the replicas from converging
-		Spent:          n.spentBudgets,    // a bound keeps an event from happening
+		Spent:          n.reachedBounds,   // a bound keeps an event from happening
 		Halted:         n.describeDestroyedChunks,
 		RightlyDiffers: n.harmlessDifference,
 		Well:           n.goodEnding,
@@ -90,7 +90,7 @@ func (n narrator) withGrainNote(patch func(engine.Moment) string) func(engine.Mo
 func (n narrator) firstAheadOfTwin(at engine.Moment) int8 {
 	p := at.Trace.Steps[at.Step].State.(statePair)
 	for i := range int8(n.nodeCount) {
-		if p.here.nodes[i].replica.BCSID > p.shipped.nodes[i].replica.BCSID {
+		if p.here.nodes[i].replica.BCSID > p.unpatched.nodes[i].replica.BCSID {
 			return i
 		}
 	}
@@ -153,11 +153,11 @@ func (n narrator) keepsBCSIDUntilBound(at engine.Moment) bool {
 }
 
 // patchEffect returns how a step's effect on a container BCSID differs from the unpatched run, or "".
-func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
+func (n narrator) patchEffect(at engine.Moment, unpatched engine.Trace) string {
 	before := stateAt(at, at.Step-1)
 	s := stateAt(at, at.Step)
-	other := ownState(shipped.Steps[at.Step].State)
-	otherBefore := ownState(shipped.Steps[at.Step-1].State)
+	other := ownState(unpatched.Steps[at.Step].State)
+	otherBefore := ownState(unpatched.Steps[at.Step-1].State)
 	for i := range int8(n.nodeCount) {
 		if !isInSameRound(before, otherBefore, i) {
 			continue

@@ -37,8 +37,8 @@ func TestCauseHasTheBCSIDOfTheAnswer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	account := analysis.Analyze(analysis.Replaying(), at)
-	if why := account.Summarize(account.Extended.Trace.Len()).Why; !strings.Contains(why, "had reported only BCSID 0") {
+	result := analysis.Analyze(analysis.Replaying(), at)
+	if why := result.Summarize(result.Extended.Trace.Len()).Why; !strings.Contains(why, "had reported only BCSID 0") {
 		t.Errorf("the cause is %q, want it to contain \"had reported only BCSID 0\"", why)
 	}
 }

@@ -13,10 +13,10 @@ import (
 func TestPatchChangesNothing(t *testing.T) {
 	s := hdds16832.Scenario()
 	known := results.Read(s)
-	shipped, _ := s.Named("shipped-peers")
+	unpatched, _ := s.Named("shipped-peers")
 	patched, _ := s.Named("add-always-peers")
 	got := enginetest.Found(known[patched])
-	want := enginetest.Found(known[shipped])
+	want := enginetest.Found(known[unpatched])
 	if got != want {
 		t.Errorf("with the patch the search finds %s, want %s as without it", got, want)
 	}

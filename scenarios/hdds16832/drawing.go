@@ -88,7 +88,7 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 		node.Leads = false
 	}
 	node.Uncompared = node.Condition == scene.Stopped || node.Condition == scene.NotStarted // it is not in the ring
-	blame := m.harmAndCauseFlags(s, x, c)
+	blame := m.failureAndCauseFlags(s, x, c)
 	peers, provider := o.members.DrawPeers(&m.rules[x], func(peer int8) scene.Flag {
 		if blame.strandedByProvider && peer == s.leader() {
 			return scene.Cause
@@ -203,8 +203,8 @@ type omFlags struct {
 	strandedByProvider bool
 }
 
-// harmAndCauseFlags returns which parts of OM x to flag as a failure or a cause, given the violated properties.
-func (m *model) harmAndCauseFlags(s *state, x int8, c scene.Context) omFlags {
+// failureAndCauseFlags returns which parts of OM x to flag as a failure or a cause, given the violated properties.
+func (m *model) failureAndCauseFlags(s *state, x int8, c scene.Context) omFlags {
 	o := &s.oms[x]
 	l := s.leader()
 	b := omFlags{install: scene.Harm.If(o.install.Status == ha.Failed && c.IsBroken("no-unhandled-error"))}
@@ -218,10 +218,10 @@ func (m *model) harmAndCauseFlags(s *state, x int8, c scene.Context) omFlags {
 	}
 	b.strandedByProvider = s.needsCheckpoint(x) && !o.members.Provider.Has(l) && len(c.Broken) > 0
 	stuck := c.IsBroken("catch-up") && (s.needsCheckpoint(x) || s.ring.Orphan(l, x, m.previousEntry(s, l)))
-	harm := scene.Harm.If(stuck || b.strandedByProvider)
+	failure := scene.Harm.If(stuck || b.strandedByProvider)
 	lacksWrites := s.countWrites(x) < s.countWrites(l)
-	b.writes = harm.If(lacksWrites)
-	b.log = harm.If(!lacksWrites || b.install == scene.NoFlag)
+	b.writes = failure.If(lacksWrites)
+	b.log = failure.If(!lacksWrites || b.install == scene.NoFlag)
 	if b.install == scene.NoFlag && !b.strandedByProvider {
 		b.install = scene.Cause.If(stuck || hangs && o.install.Busy(&m.rules[x]))
 	}

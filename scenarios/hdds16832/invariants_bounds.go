@@ -6,9 +6,9 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// spentBudgets names the bounds of the setup that block an event in this state. A model with larger bounds would
+// reachedBounds names the bounds of the setup that block an event in this state. A model with larger bounds would
 // allow that event.
-func (m *model) spentBudgets(at engine.State) string {
+func (m *model) reachedBounds(at engine.State) string {
 	s := at.(state)
 	larger := *m
 	larger.maxEntries = m.maxEntries + 1

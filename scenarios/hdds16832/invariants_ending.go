@@ -8,7 +8,7 @@ import (
 
 // isRestored reports whether the OM whose install failed has caught up since.
 func (n narrator) isRestored(at engine.Moment) bool {
-	harmed := stateAt(at, at.Harm)
+	failed := stateAt(at, at.Harm)
 	s := stateAt(at, at.Step)
 	x := victim(at)
 	if at.Rule != "no-unhandled-error" || !n.committedEntriesSurvive(s).Well() {
@@ -18,7 +18,7 @@ func (n narrator) isRestored(at engine.Moment) bool {
 	if o.process != up || o.install.Status == ha.Failed {
 		return false
 	}
-	source := &harmed.oms[harmed.oms[x].install.From]
+	source := &failed.oms[failed.oms[x].install.From]
 	return o.applied >= source.applied && !o.install.Busy(&n.rules[x])
 }
 

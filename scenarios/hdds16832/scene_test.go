@@ -73,41 +73,41 @@ func replayPreset(t *testing.T, name string) engine.Trace {
 	return engine.Replay(setup.Machine(), schedule).Ended()
 }
 
-func TestSceneMarksHarmAndCause(t *testing.T) {
+func TestSceneMarksFailureAndCause(t *testing.T) {
 	const missingPeer = "a Snapshot provider: no om2"
 	for _, test := range []struct {
-		preset      string
-		step        int
-		harm, cause []string
+		preset         string
+		step           int
+		failure, cause []string
 	}{
 		{preset: "minimal", step: 5},
-		{preset: "minimal", step: 6, harm: []string{missingPeer}},
+		{preset: "minimal", step: 6, failure: []string{missingPeer}},
 		{
-			preset: "report",
-			step:   52,
-			harm:   []string{"a Checkpoint install: NullPointerException", "a Has writes: none"},
-			cause:  []string{missingPeer},
+			preset:  "report",
+			step:    52,
+			failure: []string{"a Checkpoint install: NullPointerException", "a Has writes: none"},
+			cause:   []string{missingPeer},
 		},
 		{
-			preset: "report",
-			step:   56,
-			harm:   []string{"a Raft log: 5", "a Raft log: 6", "a Raft log: 7", "a Raft log: 8", "a Raft log: 9", "a Has writes: none"},
-			cause:  []string{missingPeer},
+			preset:  "report",
+			step:    56,
+			failure: []string{"a Raft log: 5", "a Raft log: 6", "a Raft log: 7", "a Raft log: 8", "a Raft log: 9", "a Has writes: none"},
+			cause:   []string{missingPeer},
 		},
 		{
-			preset: "report-scale",
-			step:   47,
-			harm:   []string{"a Raft log: ", "a Raft log: ", "a Has writes: none"},
-			cause:  []string{missingPeer},
+			preset:  "report-scale",
+			step:    47,
+			failure: []string{"a Raft log: ", "a Raft log: ", "a Has writes: none"},
+			cause:   []string{missingPeer},
 		},
 		{preset: "limit-waiting", step: 31},
 		{preset: "patched", step: 53},
 	} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
-		harm := enginetest.Flagged(drawing, scene.Harm)
+		failure := enginetest.Flagged(drawing, scene.Harm)
 		cause := enginetest.Flagged(drawing, scene.Cause)
-		if !slices.Equal(harm, test.harm) || !slices.Equal(cause, test.cause) {
-			t.Errorf("%s at %d: harm %q and cause %q, want %q and %q", test.preset, test.step, harm, cause, test.harm, test.cause)
+		if !slices.Equal(failure, test.failure) || !slices.Equal(cause, test.cause) {
+			t.Errorf("%s at %d: harm %q and cause %q, want %q and %q", test.preset, test.step, failure, cause, test.failure, test.cause)
 		}
 	}
 }

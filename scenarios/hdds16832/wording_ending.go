@@ -76,7 +76,7 @@ func ending(u engine.Setup) engine.Ending {
 		Acts:           n.describePatchEffect,
 		Instead:        n.describeSkippedEvent,
 		Limit:          n.knownLimit,
-		Spent:          n.spentBudgets,
+		Spent:          n.reachedBounds,
 		Halted:         n.whyHalted,
 		Stalled:        n.describeStall,
 		IsOtherProblem: n.isOtherProblem,
@@ -236,9 +236,9 @@ func (n narrator) describeGoodEnd(at engine.Moment) string {
 }
 
 // describePatchEffect returns how a step differs from the same step in the unpatched run, or "".
-func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) string {
+func (n narrator) describePatchEffect(at engine.Moment, unpatched engine.Trace) string {
 	s := stateAt(at, at.Step)
-	other := engine.StateAt[state](shipped, at.Step)
+	other := engine.StateAt[state](unpatched, at.Step)
 	for x := range int8(oms) {
 		here, there := &s.oms[x], &other.oms[x]
 		if added := firstOM((here.members.Provider &^ there.members.Provider).Has); added >= 0 {

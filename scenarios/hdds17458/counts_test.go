@@ -59,12 +59,12 @@ func TestCounts(t *testing.T) {
 // om1's eviction, the report's schedule is harmless, but om2 can still take om1's role.
 func TestNoEviction(t *testing.T) {
 	m := hdds17458.Scenario()
-	_, broken := reach(m.Build(m.Default()), func(e engine.EventInfo) bool { return e.Code != "e1" })
-	if n := broken["agreement"]; n != 15 { // om2 can still be the early one
+	_, violated := reach(m.Build(m.Default()), func(e engine.EventInfo) bool { return e.Code != "e1" })
+	if n := violated["agreement"]; n != 15 { // om2 can still be the early one
 		t.Errorf("without om1's eviction agreement breaks after %d events, want 15 with the roles exchanged", n)
 	}
-	_, broken = reach(m.Build(m.Default()), func(e engine.EventInfo) bool { return e.Action != "evict" })
-	if n, is := broken["agreement"]; is {
+	_, violated = reach(m.Build(m.Default()), func(e engine.EventInfo) bool { return e.Action != "evict" })
+	if n, is := violated["agreement"]; is {
 		t.Errorf("without any eviction agreement breaks after %d events", n)
 	}
 	setup, events, err := m.Preset("report")

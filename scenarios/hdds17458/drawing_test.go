@@ -105,55 +105,55 @@ func replay(t *testing.T, preset string) engine.Trace {
 	return engine.Replay(setup.Machine(), schedule).Ended()
 }
 
-func TestHarmAndCause(t *testing.T) {
+func TestFailureAndCause(t *testing.T) {
 	for _, tt := range []struct {
-		preset      string
-		step        int
-		harm, cause []string
+		preset         string
+		step           int
+		failure, cause []string
 	}{
 		{preset: "report", step: 14},
 		{
-			preset: "report",
-			step:   15,
-			harm:   []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"},
-			cause:  []string{"om2 Table cache: snapshot of b, delete marker"},
+			preset:  "report",
+			step:    15,
+			failure: []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"},
+			cause:   []string{"om2 Table cache: snapshot of b, delete marker"},
 		},
 		{
-			preset: "report",
-			step:   27,
-			harm:   []string{"om2 RocksDB: bucket b, exists", "om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"},
+			preset:  "report",
+			step:    27,
+			failure: []string{"om2 RocksDB: bucket b, exists", "om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"},
 		},
 		{
 			preset: "visible-again",
 			step:   29,
-			harm: []string{
+			failure: []string{
 				"client Reply from om2: b exists",
 				"om2 RocksDB: bucket b, exists",
 				"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket",
 			},
 		},
 		{
-			preset: "half-step",
-			step:   10,
-			harm:   []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"},
-			cause:  []string{"om2 RocksDB: snapshot of b, active"},
+			preset:  "half-step",
+			step:    10,
+			failure: []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"},
+			cause:   []string{"om2 RocksDB: snapshot of b, active"},
 		},
 		{
-			preset: "naive",
-			step:   6,
-			harm:   []string{"om2 Raft log: 1, CreateSnapshot"},
-			cause:  []string{"om2 Table cache: bucket b, delete marker"},
+			preset:  "naive",
+			step:    6,
+			failure: []string{"om2 Raft log: 1, CreateSnapshot"},
+			cause:   []string{"om2 Table cache: bucket b, delete marker"},
 		},
 		{
-			preset: "no-split",
-			step:   4,
-			harm:   []string{"om1 Raft log: 2, create s1"},
-			cause:  []string{"om1 RocksDB: bucket b, no row"},
+			preset:  "no-split",
+			step:    4,
+			failure: []string{"om1 Raft log: 2, create s1"},
+			cause:   []string{"om1 RocksDB: bucket b, no row"},
 		},
 	} {
 		drawing, _ := replay(t, tt.preset).Scene(tt.step)
-		if got := enginetest.Flagged(drawing, scene.Harm); !slices.Equal(got, tt.harm) {
-			t.Errorf("%s, step %d: the harm is %q, want %q", tt.preset, tt.step, got, tt.harm)
+		if got := enginetest.Flagged(drawing, scene.Harm); !slices.Equal(got, tt.failure) {
+			t.Errorf("%s, step %d: the harm is %q, want %q", tt.preset, tt.step, got, tt.failure)
 		}
 		if got := enginetest.Flagged(drawing, scene.Cause); !slices.Equal(got, tt.cause) {
 			t.Errorf("%s, step %d: the cause is %q, want %q", tt.preset, tt.step, got, tt.cause)

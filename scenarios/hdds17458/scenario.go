@@ -55,7 +55,7 @@ func Scenario() *engine.Scenario {
 		Settings:   scenarioSettings(),
 		Setups:     setups(),
 		Presets:    presets(),
-		Challenges: append(challenges(), lessonChallenges()...),
+		Challenges: append(challenges(), walkthroughChallenges()...),
 		FirstTask:  firstTask(),
 		Questions:  questions(),
 		Severity:   severity,

@@ -73,7 +73,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 		Synopsis:       n.summarize,
 		IsRestored:     n.isRestored,
 		Well:           n.goodEndingText,
-		Acts:           n.describeChangeFromShipped,
+		Acts:           n.describeChangeFromUnpatched,
 		Instead:        n.describeBlockedEvent,
 		Limit:          n.knownLimitPreset,
 		Halted:         n.describeHalt,
@@ -112,9 +112,9 @@ func (n narrator) terminationWarningText(at engine.Moment) string {
 // terminatedOM returns the index of the first OM that has terminated by step at.Harm. If none has, it returns
 // the index of the last OM.
 func (n narrator) terminatedOM(at engine.Moment) int {
-	harmed := stateAt(at, at.Harm)
+	failed := stateAt(at, at.Harm)
 	k := 0
-	for k < n.omCount-1 && !isTerminated(&harmed.oms[k]) {
+	for k < n.omCount-1 && !isTerminated(&failed.oms[k]) {
 		k++
 	}
 	return k
@@ -272,7 +272,7 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 // describeStall returns why a DeleteBucket is never answered at step at.Harm: a clause on what is
 // wrong, such as "DeleteBucket never enters the log", and a sentence each on its cause and its
 // effect. Each is "" if there is nothing to say.
-func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string) {
+func (n narrator) describeStall(at engine.Moment) (violated, cause, effect string) {
 	s := stateAt(at, at.Harm)
 	const paused = "DeleteBucket waits for a flush inside the apply thread. So it is stuck while a test hook pauses the flush thread."
 	if k := slices.IndexFunc(s.oms[:n.omCount], func(o om.OM) bool { return waitsForPausedFlush(&o) }); k >= 0 {
@@ -299,7 +299,7 @@ func (n narrator) progressRuleEnding() engine.RuleEnding {
 		Label:  "no answer",
 		Risk:   "a DeleteBucket can get stuck",
 		Threat: kit.Text("an OM will never answer DeleteBucket"),
-		Broken: func(at engine.Moment) string { broken, _, _ := n.describeStall(at); return broken },
+		Broken: func(at engine.Moment) string { violated, _, _ := n.describeStall(at); return violated },
 		Cause:  func(at engine.Moment) string { _, cause, _ := n.describeStall(at); return cause },
 		Effect: func(at engine.Moment) string { _, _, effect := n.describeStall(at); return effect },
 		Patch: func(at engine.Moment) string {
@@ -343,9 +343,9 @@ func (n narrator) hasDeletedBucket(o *om.OM) bool {
 	return false
 }
 
-func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Trace) string {
+func (n narrator) describeChangeFromUnpatched(at engine.Moment, unpatched engine.Trace) string {
 	s := stateAt(at, at.Step)
-	other := engine.StateAt[state](shipped, at.Step)
+	other := engine.StateAt[state](unpatched, at.Step)
 	for k := range n.omCount {
 		for _, i := range n.deletes {
 			here := &s.oms[k]

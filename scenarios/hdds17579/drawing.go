@@ -25,7 +25,7 @@ func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 
 // isStaleRead reports whether a rule about the freshness of reads is broken.
 func isStaleRead(c scene.Context) bool {
-	return slices.ContainsFunc(c.Broken, func(rule string) bool { return strings.HasPrefix(rule, "fresh-") && rule != "fresh-answer" })
+	return slices.ContainsFunc(c.Broken, func(property string) bool { return strings.HasPrefix(property, "fresh-") && property != "fresh-answer" })
 }
 
 func (m *model) drawClient(s *state, c scene.Context) scene.Node {

@@ -21,12 +21,12 @@ func (n narrator) isRestingPlace(at engine.State) bool {
 
 // isRestored reports whether a fresh read has followed the stale one, and no other harm was done.
 func (n narrator) isRestored(at engine.Moment) bool {
-	harmed := stateAt(at, at.Harm)
+	failed := stateAt(at, at.Harm)
 	s := stateAt(at, at.Step)
-	r := &harmed.client.read
+	r := &failed.client.read
 	hasEarlyWrite := n.writesNeedBucket && s.client.admittedWithout > 0
-	hasOtherHarm := hasEarlyWrite || s.service.startedTooEarly || s.service.submittedStale
-	return harmed.client.read.isStale() && !hasOtherHarm && s.oms[r.om].Executed >= r.owedThrough && n.isFresh(s)
+	hasOtherFailure := hasEarlyWrite || s.service.startedTooEarly || s.service.submittedStale
+	return failed.client.read.isStale() && !hasOtherFailure && s.oms[r.om].Executed >= r.owedThrough && n.isFresh(s)
 }
 
 // isReadyBeforeApplied reports whether OM x breaks readyMeansApplied.

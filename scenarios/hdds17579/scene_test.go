@@ -79,43 +79,43 @@ func replayPreset(t *testing.T, name string) engine.Trace {
 	return engine.Replay(setup.Machine(), schedule).Ended()
 }
 
-func TestSceneMarksHarmAndCause(t *testing.T) {
+func TestSceneMarksFailureAndCause(t *testing.T) {
 	const ready, queued = "om2 Leader status: LEADER_AND_READY", "om2 Apply queue: w1"
 	for _, test := range []struct {
-		preset      string
-		step        int
-		harm, cause []string
+		preset         string
+		step           int
+		failure, cause []string
 	}{
 		{preset: "report", step: 21},
-		{preset: "report", step: 22, harm: []string{ready}},
+		{preset: "report", step: 22, failure: []string{ready}},
 		{
-			preset: "report",
-			step:   23,
-			harm:   []string{"client Read: KEY_NOT_FOUND"},
-			cause:  []string{"om2 Raft log: OM applied 1", "om2 Apply queue: w2", ready},
+			preset:  "report",
+			step:    23,
+			failure: []string{"client Read: KEY_NOT_FOUND"},
+			cause:   []string{"om2 Raft log: OM applied 1", "om2 Apply queue: w2", ready},
 		},
 		{preset: "patched", step: 23},
-		{preset: "admission", step: 11, harm: []string{"client Writes: w2 BUCKET_NOT_FOUND"}, cause: []string{ready}},
-		{preset: "service", step: 11, harm: []string{"om2 Background service: running, sees no write"}, cause: []string{ready}},
+		{preset: "admission", step: 11, failure: []string{"client Writes: w2 BUCKET_NOT_FOUND"}, cause: []string{ready}},
+		{preset: "service", step: 11, failure: []string{"om2 Background service: running, sees no write"}, cause: []string{ready}},
 		{
-			preset: "limit",
-			step:   13,
-			harm:   []string{"client Read: KEY_NOT_FOUND"},
-			cause:  []string{"om2 Raft log: ReadIndex passed 3", queued},
+			preset:  "limit",
+			step:    13,
+			failure: []string{"client Read: KEY_NOT_FOUND"},
+			cause:   []string{"om2 Raft log: ReadIndex passed 3", queued},
 		},
-		{preset: "limit-lease", step: 7, harm: []string{"client Read: KEY_NOT_FOUND"}, cause: []string{"om2 Raft log: 2, w1"}},
+		{preset: "limit-lease", step: 7, failure: []string{"client Read: KEY_NOT_FOUND"}, cause: []string{"om2 Raft log: 2, w1"}},
 		{
-			preset: "stuck",
-			step:   14,
-			harm:   []string{"om2 Leader status: LEADER_AND_NOT_READY"},
-			cause:  []string{"om2 Raft log: last applied index 2, term 1", "om2 Last applied index: 2, term 1"},
+			preset:  "stuck",
+			step:    14,
+			failure: []string{"om2 Leader status: LEADER_AND_NOT_READY"},
+			cause:   []string{"om2 Raft log: last applied index 2, term 1", "om2 Last applied index: 2, term 1"},
 		},
 	} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
-		harm := enginetest.Flagged(drawing, scene.Harm)
+		failure := enginetest.Flagged(drawing, scene.Harm)
 		cause := enginetest.Flagged(drawing, scene.Cause)
-		if !slices.Equal(harm, test.harm) || !slices.Equal(cause, test.cause) {
-			t.Errorf("%s at %d: harm %q and cause %q, want %q and %q", test.preset, test.step, harm, cause, test.harm, test.cause)
+		if !slices.Equal(failure, test.failure) || !slices.Equal(cause, test.cause) {
+			t.Errorf("%s at %d: harm %q and cause %q, want %q and %q", test.preset, test.step, failure, cause, test.failure, test.cause)
 		}
 	}
 }

@@ -23,14 +23,14 @@ func ending(u engine.Setup) engine.Ending {
 	patch := kit.TextIf(n.hasEarlyLeader, waitsForFlush)
 	needsIndexFixes := kit.TextIf(func(at engine.Moment) bool { return n.whyNotReady(at) != "" },
 		"The patch adds that condition, so it relies on HDDS-10546 and HDDS-10798.")
-	var rules []engine.RuleEnding
+	var properties []engine.RuleEnding
 	for _, mode := range append([]string{"follower"}, modeNames...) {
-		rules = append(rules, engine.RuleEnding{Name: "fresh-" + mode, IsAnswer: true, Label: "stale read", Risk: "a read can be stale",
+		properties = append(properties, engine.RuleEnding{Name: "fresh-" + mode, IsAnswer: true, Label: "stale read", Risk: "a read can be stale",
 			Cause: n.whyStale, Broken: n.describeMissedWrites, Held: n.heldAtRead, Patch: n.patchOfRead,
 			Threat: kit.Text("a read will miss an acknowledged write"), Effect: staleEffect})
 	}
 	return engine.Ending{
-		Rules: append(rules, []engine.RuleEnding{
+		Rules: append(properties, []engine.RuleEnding{
 			// An early write can go wrong only if it needs a bucket that the leader has not applied yet.
 			// A plain key is still written correctly, so there the rule marks only a cause of harm.
 			{
@@ -69,7 +69,7 @@ func ending(u engine.Setup) engine.Ending {
 		Synopsis:       n.summarize,
 		IsRestored:     n.isRestored,
 		IsRestingPlace: n.isRestingPlace,
-		Spent:          n.spentBudgets,
+		Spent:          n.reachedBounds,
 		Halted:         n.whyHalted,
 		Well:           n.describeGoodEnd,
 		Healed:         n.describeHealing,
@@ -213,9 +213,9 @@ func (n narrator) refusesUntilCaughtUp(at engine.Moment) string {
 }
 
 // describePatchEffect returns how a step differs from the same step as shipped, or "".
-func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) string {
+func (n narrator) describePatchEffect(at engine.Moment, baseline engine.Trace) string {
 	s := stateAt(at, at.Step)
-	other := engine.StateAt[state](shipped, at.Step)
+	other := engine.StateAt[state](baseline, at.Step)
 	unpatched := &om.Readiness{}
 	for x := range int8(oms) {
 		isNotReady := n.applying.Has(x) && n.leaderStatus(s, x) == om.LeaderNotReady
@@ -224,11 +224,11 @@ func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) st
 		}
 	}
 	switch here, there := &s.client.read, &other.client.read; {
-	case here.phase == rejected && there.phase != rejected && here.om == there.om && kit.Happens(shipped, at.Step, "read"):
+	case here.phase == rejected && there.phase != rejected && here.om == there.om && kit.Happens(baseline, at.Step, "read"):
 		return omNames[here.om] + " refuses the read, where it would have taken it"
-	case here.isOpen() && there.phase == answered && here.om == there.om && kit.Happens(shipped, at.Step, "read", "serve"):
+	case here.isOpen() && there.phase == answered && here.om == there.om && kit.Happens(baseline, at.Step, "read", "serve"):
 		return "the read waits on " + omNames[here.om] + ", where it would have been answered"
-	case s.service.om == noOM && kit.Happens(shipped, at.Step, "service-start"):
+	case s.service.om == noOM && kit.Happens(baseline, at.Step, "service-start"):
 		return "the background service waits, where it would have started"
 	}
 	return ""

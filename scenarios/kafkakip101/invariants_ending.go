@@ -15,9 +15,9 @@ func describeHalt(at engine.State) string {
 	return "no broker is running"
 }
 
-// spentBudgets returns a function that names the bounds that a state has reached. These are the bounds on faults,
+// reachedBounds returns a function that names the bounds that a state has reached. These are the bounds on faults,
 // and the bound on records if the leader is running and could otherwise take another record.
-func (m *model) spentBudgets(setup engine.Setup) func(engine.State) string {
+func (m *model) reachedBounds(setup engine.Setup) func(engine.State) string {
 	return func(at engine.State) string {
 		s := at.(state)
 		lacksRecord := s.Shared.produced == m.maxRecords && !s.IsDown(s.Shared.leader)

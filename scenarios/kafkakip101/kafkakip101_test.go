@@ -18,10 +18,10 @@ func TestStories(t *testing.T) { enginetest.Stories(t, kafkakip101.Scenario(), "
 
 func TestWalkthrough(t *testing.T) { enginetest.Walkthrough(t, kafkakip101.Scenario()) }
 
-func TestSceneMarksHarmAndCause(t *testing.T) {
+func TestSceneMarksFailureAndCause(t *testing.T) {
 	for _, c := range []struct {
-		preset      string
-		harm, cause []string
+		preset         string
+		failure, cause []string
 	}{
 		{"report", []string{"b2 Log: empty"}, []string{"b2 Log: high watermark 1"}},
 		{"limit", []string{"b2 Log: m2, epoch 0", "b3 Log: m3, epoch 1"}, nil},
@@ -33,10 +33,10 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 			t.Fatal(err)
 		}
 		drawing, _ := engine.Replay(setup.Machine(), schedule).Scene(len(schedule))
-		harm := enginetest.Flagged(drawing, scene.Harm)
+		failure := enginetest.Flagged(drawing, scene.Harm)
 		cause := enginetest.Flagged(drawing, scene.Cause)
-		if !slices.Equal(harm, c.harm) || !slices.Equal(cause, c.cause) {
-			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, harm, cause, c.harm, c.cause)
+		if !slices.Equal(failure, c.failure) || !slices.Equal(cause, c.cause) {
+			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, failure, cause, c.failure, c.cause)
 		}
 	}
 }

@@ -27,9 +27,9 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Effect: kit.TextIf(leaderHasAllAcked, "That can cause a failure if it is elected before it has fetched the record.")},
 		},
 		Well:    goodEndingText,
-		Acts:    n.describeChangeFromShipped,
+		Acts:    n.describeChangeFromUnpatched,
 		Instead: describeBlockedEvent,
-		Spent:   n.spentBudgets(setup),
+		Spent:   n.reachedBounds(setup),
 		Halted:  describeHalt,
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "durable" && leaderHasAllAcked(at) },
 			"A leader lacked an acknowledged record. A broker that still had it has taken over."),
@@ -143,7 +143,7 @@ func hasEpoch(l *log, epoch int8) bool {
 	return known == epoch
 }
 
-func (n narrator) harmCause(at engine.Moment) causeKind {
+func (n narrator) failureCause(at engine.Moment) causeKind {
 	if at.Rule == "durable" || at.Rule == "in-sync" {
 		return n.lossCause(at, at.Harm)
 	}
@@ -157,11 +157,11 @@ func (n narrator) causeText(at engine.Moment) string {
 		byLostRecord:  "A broker leads without an acknowledged record, and another record has taken its offset. A follower has kept the first one.",
 		byUnasked:     "The new leader has lost a record or never got it, and a follower still has it. Fetches name only an offset, so nobody notices that the logs differ.",
 		byUnseenEpoch: "The follower asks about an epoch that the leader has not seen. It takes the end of an older epoch for the answer, and keeps a record that the leader does not have.",
-	}[n.harmCause(at)]
+	}[n.failureCause(at)]
 }
 
 func (n narrator) patchText(at engine.Moment) string {
-	cause := n.harmCause(at)
+	cause := n.failureCause(at)
 	if cause == byLostRecord {
 		cause = n.lossCause(at, at.Harm)
 	}
@@ -184,10 +184,10 @@ func goodEndingText(at engine.Moment) string {
 	return "all logs agree, and have every acknowledged record"
 }
 
-func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Trace) string {
+func (n narrator) describeChangeFromUnpatched(at engine.Moment, unpatched engine.Trace) string {
 	s := stateAt(at, at.Step)
-	before := engine.StateAt[state](shipped, max(0, at.Step-1))
-	other := engine.StateAt[state](shipped, at.Step)
+	before := engine.StateAt[state](unpatched, max(0, at.Step-1))
+	other := engine.StateAt[state](unpatched, at.Step)
 	for i := range s.Size() {
 		end := other.Node(i).log.Len()
 		if kept := s.Node(i).log.At(end); kept.value != 0 && kept == before.Node(i).log.At(end) {

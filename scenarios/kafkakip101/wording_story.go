@@ -33,9 +33,9 @@ func (n narrator) synopsis(at engine.Moment) (words engine.Synopsis) {
 		byLostRecord:  "The leader lacks an acknowledged record, and another has taken its offset. A follower has kept the first one, and fetches compare only offsets.",
 		byUnasked:     "A follower assumes that the new leader has the same records below its high watermark. Fetches compare only offsets, so nobody notices the difference.",
 		byUnseenEpoch: "The follower assumes that the answer is about the epoch that it asked for. But the leader never saw that epoch, and gave the end of an older one.",
-	}[n.harmCause(at)]
+	}[n.failureCause(at)]
 	words.Patch = "ask the leader where the follower’s last epoch ends, and truncate there."
-	if n.harmCause(at) == byFallback {
+	if n.failureCause(at) == byFallback {
 		words.Patch = "ask the leader where the follower’s last epoch ends, but use the high watermark as before if it cannot say."
 	}
 	return words

@@ -52,7 +52,7 @@ func findCounterexample(setup engine.Setup, property string) (found explore.Answ
 		}
 		violations := slices.DeleteFunc(r.Answers, func(a explore.Answer) bool {
 			isViolated := a.Verdict == engine.Broken && a.Schedule != nil
-			isWanted := property == a.Name || property == "" && !a.Unpromised
+			isWanted := property == a.Name || property == "" && !a.Optional
 			return !isViolated || !isWanted
 		})
 		if len(violations) > 0 {

@@ -52,9 +52,9 @@ func Happens(t engine.Trace, step int, actions ...string) bool {
 }
 
 // Keeps reports whether no step of a run breaks a rule.
-func Keeps(t engine.Trace, rule string) bool {
-	breaks := func(v engine.Verdict) bool { return v.Property == rule && v.Outcome == engine.Broken }
-	return !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return slices.ContainsFunc(s.Verdicts, breaks) })
+func Keeps(t engine.Trace, property string) bool {
+	violates := func(v engine.Verdict) bool { return v.Property == property && v.Outcome == engine.Broken }
+	return !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return slices.ContainsFunc(s.Verdicts, violates) })
 }
 
 // Blames reports whether the violation of the property at.Rule, at step at.Harm, names the given cell. An

@@ -21,14 +21,14 @@ import (
 	"interleave/web/crowd"
 )
 
-// BenchmarkRoom is a step that all followers have, beside the least that it can take. The
+// BenchmarkClassroom is a step that all followers have, beside the least that it can take. The
 // time in which everybody comes in is left out of the processor's.
-func BenchmarkRoom(b *testing.B) {
-	for _, c := range []struct{ rooms, followers int }{{1, 1000}, {1, 5000}, {200, 30}} {
+func BenchmarkClassroom(b *testing.B) {
+	for _, c := range []struct{ classrooms, followers int }{{1, 1000}, {1, 5000}, {200, 30}} {
 		size := 8500 // of a step, until the room says it
 		measure := func(name string, serve func(testing.TB) string) {
-			b.Run(fmt.Sprintf("%dx%d/%s", c.rooms, c.followers, name), func(b *testing.B) {
-				plan := crowd.Plan{Server: serve(b), Rooms: c.rooms, Followers: c.followers, For: 1, Steps: steps(b)}
+			b.Run(fmt.Sprintf("%dx%d/%s", c.classrooms, c.followers, name), func(b *testing.B) {
+				plan := crowd.Plan{Server: serve(b), Classrooms: c.classrooms, Followers: c.followers, For: 1, Steps: steps(b)}
 				for b.Loop() {
 					entered, _ := run(b, plan)
 					plan.For = 10 * time.Second // a first step takes longer
@@ -41,7 +41,7 @@ func BenchmarkRoom(b *testing.B) {
 				}
 			})
 		}
-		measure("viz", func(t testing.TB) string { return rooms(t, 100_000) })
+		measure("viz", func(t testing.TB) string { return classrooms(t, 100_000) })
 		measure("least", func(t testing.TB) string { return least(t, size) })
 	}
 }

@@ -19,12 +19,12 @@ const (
 
 // Plan describes the load to put on a server.
 type Plan struct {
-	Server    string        // its address, http://127.0.0.1:8080/
-	Rooms     int           // number of rooms, which step concurrently
-	Followers int           // number of followers in each room
-	For       time.Duration // how long the presenters step
-	Every     time.Duration // between two steps of a room, at least; the slowest follower may need longer
-	Steps     []string      // addresses that presenters go through, "/s/…", again and again
+	Server     string        // its address, http://127.0.0.1:8080/
+	Classrooms int           // number of rooms, which step concurrently
+	Followers  int           // number of followers in each room
+	For        time.Duration // how long the presenters step
+	Every      time.Duration // between two steps of a room, at least; the slowest follower may need longer
+	Steps      []string      // addresses that presenters go through, "/s/…", again and again
 }
 
 // Result holds the counts and the delays that were measured.
@@ -50,12 +50,12 @@ func Run(ctx context.Context, p Plan) (r Result, err error) {
 	ctx, end := context.WithCancel(ctx)
 	defer end()
 	reading, ctx := errgroup.WithContext(ctx) // reads each socket until the measurement ends
-	rooms, err := createAndJoinRooms(ctx, p, reading)
+	classrooms, err := createAndJoinClassrooms(ctx, p, reading)
 	if err == nil {
 		presenters, ctx := errgroup.WithContext(ctx)
 		began := time.Now()
-		for _, room := range rooms {
-			presenters.Go(func() error { return room.presentUntil(ctx, p, began.Add(p.For)) })
+		for _, classroom := range classrooms {
+			presenters.Go(func() error { return classroom.presentUntil(ctx, p, began.Add(p.For)) })
 		}
 		err = presenters.Wait()
 		r.Elapsed = time.Since(began)
@@ -67,9 +67,9 @@ func Run(ctx context.Context, p Plan) (r Result, err error) {
 	if err != nil {
 		return Result{}, err
 	}
-	for _, room := range rooms {
-		r.Steps += room.steps
-		for _, f := range room.followers {
+	for _, classroom := range classrooms {
+		r.Steps += classroom.steps
+		for _, f := range classroom.followers {
 			r.Deliveries += len(f.delays)
 			r.Bytes += f.bytes
 			r.delays = append(r.delays, f.delays...)
@@ -79,19 +79,19 @@ func Run(ctx context.Context, p Plan) (r Result, err error) {
 	return r, nil
 }
 
-// createAndJoinRooms creates the rooms of a plan and connects their followers. The goroutines that read their
+// createAndJoinClassrooms creates the rooms of a plan and connects their followers. The goroutines that read their
 // sockets belong to the errgroup reading.
-func createAndJoinRooms(ctx context.Context, p Plan, reading *errgroup.Group) ([]*room, error) {
+func createAndJoinClassrooms(ctx context.Context, p Plan, reading *errgroup.Group) ([]*classroom, error) {
 	var coming errgroup.Group
 	coming.SetLimit(64)
-	var rooms []*room
-	for n := range p.Rooms {
-		r, err := newRoom(p, n*(p.Followers+1), reading)
+	var classrooms []*classroom
+	for n := range p.Classrooms {
+		r, err := newClassroom(p, n*(p.Followers+1), reading)
 		if err != nil {
 			_ = coming.Wait() // its error has the same cause
 			return nil, err
 		}
-		rooms = append(rooms, r)
+		classrooms = append(classrooms, r)
 		for i := range r.followers {
 			coming.Go(func() error {
 				_, err := r.openSocket(ctx, i+1, &r.followers[i])
@@ -99,5 +99,5 @@ func createAndJoinRooms(ctx context.Context, p Plan, reading *errgroup.Group) ([
 			})
 		}
 	}
-	return rooms, coming.Wait()
+	return classrooms, coming.Wait()
 }

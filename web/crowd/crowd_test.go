@@ -31,8 +31,8 @@ func steps(t testing.TB) (all []string) {
 	return all
 }
 
-// rooms is a server with rooms, as viz has it.
-func rooms(t testing.TB, sockets int) string {
+// classrooms is a server with rooms, as viz has it.
+func classrooms(t testing.TB, sockets int) string {
 	t.Helper()
 	kept, err := store.Open(t.TempDir(), slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -57,12 +57,12 @@ func rooms(t testing.TB, sockets int) string {
 func TestRun(t *testing.T) {
 	t.Run("six_rooms_with_twenty_followers", func(t *testing.T) {
 		plan := crowd.Plan{
-			Server:    rooms(t, 0),
-			Rooms:     6,
-			Followers: 20,
-			For:       300 * time.Millisecond,
-			Every:     10 * time.Millisecond,
-			Steps:     steps(t),
+			Server:     classrooms(t, 0),
+			Classrooms: 6,
+			Followers:  20,
+			For:        300 * time.Millisecond,
+			Every:      10 * time.Millisecond,
+			Steps:      steps(t),
 		}
 		r, err := crowd.Run(t.Context(), plan)
 		if err != nil {
@@ -92,7 +92,7 @@ func TestRun(t *testing.T) {
 		}
 	})
 	t.Run("full", func(t *testing.T) {
-		plan := crowd.Plan{Server: rooms(t, 40), Rooms: 1, Followers: 50, For: time.Second, Steps: steps(t)}
+		plan := crowd.Plan{Server: classrooms(t, 40), Classrooms: 1, Followers: 50, For: time.Second, Steps: steps(t)}
 		if _, err := crowd.Run(t.Context(), plan); !errors.Is(err, crowd.ErrFull) {
 			t.Errorf("the crowd says %v, want %v", err, crowd.ErrFull)
 		}

@@ -38,7 +38,7 @@ func TestPagesSayOnlyWhatTheFileKnows(t *testing.T) {
 	}
 }
 
-func TestCheckPageHasNoVerdictWithoutRules(t *testing.T) {
+func TestCheckPageHasNoVerdictWithoutProperties(t *testing.T) {
 	h := taking(t, nil)
 	for _, name := range []string{"torn.ndjson", "stopped.dot"} {
 		at := paste(t, h, name) + "/check"

@@ -95,19 +95,19 @@ func TestForwardedVisitorOfClassGetsNoFiles(t *testing.T) {
 	site, file := startPrivate(t)
 	direct, forwarded := serveBothWays(t, site)
 	teacher := newVisitor(t, forwarded)
-	_, room, _ := teacher.opens("/room", url.Values{"link": {shownFirst}})
-	student := newVisitor(t, forwarded).enters(room)
+	_, classroom, _ := teacher.opens("/room", url.Values{"link": {shownFirst}})
+	student := newVisitor(t, forwarded).enters(classroom)
 	step := func(socket *websocket.Conn, seen int, to string) (revision int) {
 		says(t, socket, fmt.Sprintf(`{"seen":%d,"step":%q}`, seen, to))
 		revision, _, _ = hears(t, socket)
 		return revision
 	}
-	if revision := step(teacher.enters(room), 1, file); revision != 1 {
+	if revision := step(teacher.enters(classroom), 1, file); revision != 1 {
 		t.Fatalf("a forwarded teacher has moved the class to a file: the revision is %d, want 1", revision)
 	}
 
 	teacher.base = direct
-	local := teacher.enters(room)
+	local := teacher.enters(classroom)
 	if revision := step(local, 1, file); revision != 2 {
 		t.Fatalf("a local teacher cannot show a file: the revision is %d, want 2", revision)
 	}

@@ -68,7 +68,7 @@ func TestJoiningNodeIsPatched(t *testing.T) {
 		return at.Setup, err == nil
 	}
 	for _, s := range listed() {
-		for _, role := range []engine.SetupRole{engine.SetupPatched, engine.SetupShipped} {
+		for _, role := range []engine.SetupRole{engine.SetupPatched, engine.SetupUnpatched} {
 			from, _ := s.Named(string(role))
 			for _, setting := range s.Choosable()[len(s.Switches):] {
 				for _, choice := range setting.Choices {

@@ -13,8 +13,8 @@ import (
 	"interleave/web"
 )
 
-// variablesOnStage lists the variables that a page draws, each once, in their order.
-func variablesOnStage(page string) string {
+// variablesOnDiagram lists the variables that a page draws, each once, in their order.
+func variablesOnDiagram(page string) string {
 	var names []string
 	for _, name := range find(page, "[data-variable]").attrs("data-variable") {
 		if !slices.Contains(names, name) {
@@ -37,7 +37,7 @@ func TestChoosingVariables(t *testing.T) {
 		{"n=state&o=6&to=k.3", "?k=3&n=state&o=6", "currentTerm state"},
 	} {
 		to := get(h, at+"/go?"+c.move).Header.Get("Location")
-		if got := variablesOnStage(body(t, get(h, to))); to != at+c.query || got != c.want {
+		if got := variablesOnDiagram(body(t, get(h, to))); to != at+c.query || got != c.want {
 			t.Errorf("%s leads to %s with %q, want %s with %q", c.move, to, got, c.query, c.want)
 		}
 	}

@@ -29,7 +29,7 @@ func TestLargeNoCauseWithoutFailure(t *testing.T) { testNoCauseWithoutFailure(t,
 
 func TestLargeMatchTurns(t *testing.T) { testMatchTurns(t, otherCases) }
 
-func TestLargeLabelsLeadToHarm(t *testing.T) { testLabelsLeadToHarm(t, listed()[1:]) }
+func TestLargeLabelsLeadToFailure(t *testing.T) { testLabelsLeadToFailure(t, listed()[1:]) }
 
 func TestLargeVotePageHasNoHint(t *testing.T) { testVotePageHasNoHint(t, listed()[1:]) }
 
@@ -39,7 +39,7 @@ func TestLargeExportOfPresets(t *testing.T) { testExportOfPresets(t, listed()[1:
 
 func TestLargeBoxesKeepTheirQuestion(t *testing.T) { testBoxesKeepTheirQuestion(t, otherCases) }
 
-func TestLargeFixesShowNoHarm(t *testing.T) { testFixesShowNoHarm(t, otherCases) }
+func TestLargeFixesShowNoFailure(t *testing.T) { testFixesShowNoFailure(t, otherCases) }
 
 func TestLargeChallengeKeepsItsAnswer(t *testing.T) { testChallengeKeepsItsAnswer(t, otherCases) }
 

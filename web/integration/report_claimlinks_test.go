@@ -34,7 +34,7 @@ func claimLinks(t *testing.T, s *engine.Scenario, report string) (all []claimLin
 		own := item.find(`a[aria-label*="what shows"]`).attr("href")
 		all = append(all, claimLink{own, "Claim " + number + ": " + says, row.Seen.At})
 		if control := item.find("dt:matchesOwn(another result:) > a").attr("href"); control != "" {
-			all = append(all, claimLink{control, "Control for claim " + number + ": " + says, row.Counter.At})
+			all = append(all, claimLink{control, "Control for claim " + number + ": " + says, row.Control.At})
 		}
 	}
 	return all

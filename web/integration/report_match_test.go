@@ -84,7 +84,7 @@ func TestMatch(t *testing.T) {
 	const refused = created + "2026-03-01 12:00:03,000 ERROR om.OMBucketDeleteRequest: Delete bucket failed for bucket:orders in volume:sales\n"
 	const audited = `2026-03-01 12:00:03,000 | INFO  | OMAudit | user=a | op=DELETE_BUCKET {"volume":"sales","bucket":"orders","Transaction":"7"} | ret=`
 	auditedFailure := strings.Replace(audited, "INFO ", "ERROR", 1) + "FAILURE | CONTAINS_SNAPSHOT\n"
-	shipped := func(more ...string) map[string]string {
+	unpatched := func(more ...string) map[string]string {
 		form := map[string]string{"skew": "1", "setup": "shipped"}
 		for i := 0; i < len(more); i += 2 {
 			form[more[i]] = more[i+1]
@@ -97,29 +97,29 @@ func TestMatch(t *testing.T) {
 		says         string // sentences, one a line
 	}{
 		{
-			texts:  shipped("text-om1", created),
+			texts:  unpatched("text-om1", created),
 			files:  map[string]string{"file-om2": refused},
 			status: 200,
 			says:   "om2:2 Delete bucket failed for bucket:orders in volume:sales",
 		},
 		{
-			texts:  shipped("text-om1", created),
+			texts:  unpatched("text-om1", created),
 			status: 200,
 			says:   "href=\"/class/s/hdds-17458?e=a1\"\n>“The replicas agree” can be violated 14 events later</a>\nom1:1 Created snapshot '<b>x'",
 		},
 		{
-			texts:  shipped("text-om1", refused+strings.ReplaceAll(created, "<b>x", "other")),
+			texts:  unpatched("text-om1", refused+strings.ReplaceAll(created, "<b>x", "other")),
 			status: 200,
 			says:   "<h1>No sign: \nSet aside, because the run does not explain them</h2><p class=\"line\">om1:3 ",
 		},
-		{texts: shipped("text-om1", refused, "setup", "patched"), status: 200, says: "om1:2 is not explained: "},
+		{texts: unpatched("text-om1", refused, "setup", "patched"), status: 200, says: "om1:2 is not explained: "},
 		{
-			texts:  shipped("text-om1", audited+"SUCCESS |\n", "text-om2", auditedFailure),
+			texts:  unpatched("text-om1", audited+"SUCCESS |\n", "text-om2", auditedFailure),
 			status: 200,
 			says:   "<h1>Bug: \n<p class=\"line\">om2:1 user=",
 		},
 		{
-			texts: shipped(),
+			texts: unpatched(),
 			files: map[string]string{
 				"file logs/alder/ozone-om.log": created,
 				"file logs/alder/om-audit.log": audited + "SUCCESS |\n",
@@ -130,37 +130,37 @@ func TestMatch(t *testing.T) {
 			says:   "<h1>Bug: \nfrom beech/om-audit.log\nalder/gc.txt is left out",
 		},
 		{
-			texts:  shipped(),
+			texts:  unpatched(),
 			files:  map[string]string{"file om1.log": created, "file om2.log": created, "file om-audit-alder.log": audited + "SUCCESS |\n"},
 			status: 400,
 			says:   "says which OM wrote om-audit-alder.log. Give each file under",
 		},
 		{
-			texts:  shipped(),
+			texts:  unpatched(),
 			files:  map[string]string{"file om5.log": refused},
 			status: 200,
 			says:   "<h1>No sign: \nom5 | 2026-03-01 12:00:03.000Z ERROR OMBucketDeleteRequest",
 		},
 		{
-			texts:  shipped(),
+			texts:  unpatched(),
 			files:  map[string]string{"file om1.log": created, "file om2.log.gz": "\x1f\x8b\x08"},
 			status: 200,
 			says:   "<h1>Maybe: these logs are incomplete\nom2.log.gz is left out",
 		},
-		{texts: shipped(), status: 400, says: "No log was given: paste one, or choose a file."},
-		{texts: shipped("text-om1", "hello"), status: 400, says: "The text of om1 is no log: no line begins with a date"},
+		{texts: unpatched(), status: 400, says: "No log was given: paste one, or choose a file."},
+		{texts: unpatched("text-om1", "hello"), status: 400, says: "The text of om1 is no log: no line begins with a date"},
 		{
-			texts:  shipped("text-om1", "2026-03-01 12:00:01,000 INFO a.B: c"),
+			texts:  unpatched("text-om1", "2026-03-01 12:00:01,000 INFO a.B: c"),
 			status: 200,
 			says:   "No line is one that hdds-17458 knows",
 		},
 		{
-			texts:  shipped("text-om1", created, "skew", "NaN"),
+			texts:  unpatched("text-om1", created, "skew", "NaN"),
 			status: 400,
 			says:   "The clocks differ by a number of seconds from 0 to 86400.",
 		},
-		{texts: shipped("text-om1", created, "setup", "<b>"), status: 400, says: "hdds-17458 has no setup"},
-		{texts: shipped("text-om1", strings.Repeat(created, 12_000)), status: 413, says: "These logs are more than 1 MiB"},
+		{texts: unpatched("text-om1", created, "setup", "<b>"), status: 400, says: "hdds-17458 has no setup"},
+		{texts: unpatched("text-om1", strings.Repeat(created, 12_000)), status: 413, says: "These logs are more than 1 MiB"},
 	} {
 		r := giveLogs(t, h, "/class/s/hdds-17458/match", c.texts, c.files)
 		page := strings.ToLower(html.UnescapeString(body(t, r)))

@@ -17,20 +17,20 @@ import (
 func startsOfApply(t *testing.T, main address.Address) map[string][]address.Address {
 	s := main.Scenario
 	patched, _ := compare.WithRole(main.Setup, engine.SetupPatched)
-	failure := accountOf(main).Extended.Marks.Failure
+	failure := resultOf(main).Extended.Marks.Failure
 	byHand := func(length int) address.Address { return address.Of(s, main.Setup, main.Schedule[:length]) }
 	starts := map[string][]address.Address{
 		"own run":    {byHand(failure / 2), byHand(failure).At(failure / 2)},
 		"comparison": {main.Beside(patched), main.Beside(patched).Looking(address.Look{Run: "b"})},
 	}
 	for length := failure - 1; length > 0 && starts["failure in the tail"] == nil; length-- {
-		if accountOf(byHand(length)).Extended.Marks.Failure > length {
+		if resultOf(byHand(length)).Extended.Marks.Failure > length {
 			starts["failure in the tail"] = []address.Address{byHand(length)}
 		}
 	}
 	for _, preset := range s.Presets {
 		run := parseLink(t, main.Page()+"?p="+preset.Name)
-		isPassing := accountOf(run).Extended.Marks.Failure < 0 && len(run.Schedule) > 0
+		isPassing := resultOf(run).Extended.Marks.Failure < 0 && len(run.Schedule) > 0
 		if other := compare.Counterpart(run.Setup); isPassing && other.Exists() && len(starts["passing preset"]) < 2 {
 			starts["passing preset"] = append(starts["passing preset"], run)
 			starts["comparison"] = append(starts["comparison"], run.Beside(other.Setup))
@@ -80,7 +80,7 @@ func checkFeasible(t *testing.T, from address.Address, link, choice string) {
 	if to.Compares() != from.Compares() && compare.Counterpart(first).Exists() {
 		t.Errorf("from %s, Apply leads to %s, which has another number of runs", from, link)
 	}
-	unpatched, _ := compare.WithRole(first, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(first, engine.SetupUnpatched)
 	var runs []engine.Trace
 	for _, setup := range []engine.Setup{unpatched, first, second} {
 		runs = append(runs, engine.Replay(setup.Machine(), to.Schedule))

@@ -85,7 +85,7 @@ func TestRandomWalk(t *testing.T) {
 	stopped := 0
 	for _, seed := range []string{"1", "2", "3", "4", "5", "6", "7", "8"} {
 		_, trace := draw("stop=broken&events=100&seed=" + seed)
-		if n := compare.Breaks(trace, ""); n == trace.Len() {
+		if n := compare.FirstViolation(trace, ""); n == trace.Len() {
 			stopped++
 		} else if n >= 0 {
 			t.Errorf("the walk of seed %s has %d steps, want it to stop at the violation at step %d", seed, trace.Len(), n)

@@ -57,22 +57,22 @@ func TestCounterexamplesAreRed(t *testing.T) {
 				}
 				seen[c.property] = true
 				trace := engine.Replay(c.setup.Machine(), c.events).Ended()
-				var broken engine.Verdict
+				var violated engine.Verdict
 				for _, v := range trace.Broken(trace.Len()) {
 					if v.Property == c.property {
-						broken = v
+						violated = v
 					}
 				}
 				at := address.Of(s, c.setup, c.events)
-				if broken.Property == "" {
+				if violated.Property == "" {
 					t.Errorf("%s holds at the end of %s, want it violated", c.property, at)
-				} else if broken.Reason == "" {
+				} else if violated.Reason == "" {
 					t.Errorf("%s is violated at the end of %s, but has no reason", c.property, at)
 				}
-				if broken.Defect() && compare.Breaks(trace, c.property) < 0 {
+				if violated.Defect() && compare.FirstViolation(trace, c.property) < 0 {
 					t.Errorf("compare.Breaks finds no violation of %s in %s, want one", c.property, at)
 				}
-				if broken.Kind != engine.KindEventually || broken.Unpromised || analysis.Extend(nil, c.setup, c.events).Stop == analysis.AtModelBound {
+				if violated.Kind != engine.KindEventually || violated.Optional || analysis.Extend(nil, c.setup, c.events).Stop == analysis.AtModelBound {
 					continue
 				}
 				page := read(t, at.String())
@@ -83,7 +83,7 @@ func TestCounterexamplesAreRed(t *testing.T) {
 					seen[c.property] = false
 					continue
 				}
-				if !strings.Contains(page, `class="verdict bad`) || !strings.Contains(page, broken.Reason) {
+				if !strings.Contains(page, `class="verdict bad`) || !strings.Contains(page, violated.Reason) {
 					t.Errorf("%s is broken, and its page is not red: %s", c.property, at)
 				}
 			}

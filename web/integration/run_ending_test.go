@@ -155,8 +155,8 @@ func TestNextKeepsToTheWay(t *testing.T) { testNextKeepsToTheWay(t, firstCase) }
 func testNextKeepsToTheWay(t *testing.T, p portion) {
 	for _, at := range casesOf(p, []string{"17458", "17579?v=stall.on", "16832?v=cut.on", "16804", "16810"}) {
 		page := read(t, "/s/hdds-"+at)
-		harm := find(page, "#show-me").attrs("data-plays-to")
-		if len(harm) != 1 {
+		failure := find(page, "#show-me").attrs("data-plays-to")
+		if len(failure) != 1 {
 			t.Fatalf("%s announces no way to harm", at)
 		}
 		planned := find(page, ".event.planned").attrs("data-event")
@@ -167,14 +167,14 @@ func testNextKeepsToTheWay(t *testing.T, p portion) {
 		for !strings.Contains(page, `class="verdict bad`) {
 			page = read(t, hrefOf(page, "go-forward"))
 		}
-		if step := find(page, "#view").attrs("data-step"); !slices.Equal(step, harm) {
-			t.Errorf("%s announces harm at step %s, but Next reaches it at %s", at, harm, step)
+		if step := find(page, "#view").attrs("data-step"); !slices.Equal(step, failure) {
+			t.Errorf("%s announces harm at step %s, but Next reaches it at %s", at, failure, step)
 		}
 	}
 }
 
-// TestTimelineHasNoSecondForecast has a run whose tail does harm, but later than the announced way.
-func TestTimelineHasNoSecondForecast(t *testing.T) {
+// TestTimelineHasNoSecondOutlook has a run whose tail does harm, but later than the announced way.
+func TestTimelineHasNoSecondOutlook(t *testing.T) {
 	const own = "/s/hdds-17458?e=a2.a2.a2.a2"
 	shown := hrefOf(read(t, own), "show-me")
 	for at, want := range map[string][]string{own + "&k=2": nil, own: nil, shown: {"15"}} {
@@ -197,8 +197,8 @@ func TestLeaveItAlone(t *testing.T) {
 	}
 }
 
-// TestWayToHarmInALongRun uses the button of the form, which takes the place of a link there.
-func TestWayToHarmInALongRun(t *testing.T) {
+// TestCounterexampleInALongRun uses the button of the form, which takes the place of a link there.
+func TestCounterexampleInALongRun(t *testing.T) {
 	run := "pause.on&e=a2.a2.a2" + strings.Repeat(".p1.u1", 120)
 	command := attributeOf(read(t, "/s/hdds-17458?v="+run), "show-me", "value")
 	if command == "" {

@@ -96,8 +96,8 @@ func TestEachBoxJudgesItsOwnVersion(t *testing.T) {
 	}
 }
 
-// TestUnpatchedNodeKeepsNoPromiseOfThePatch lets om2 report ready before it has flushed, which only the patch rules out.
-func TestUnpatchedNodeKeepsNoPromiseOfThePatch(t *testing.T) {
+// TestUnpatchedNodeIsNotHeldToThePatch lets om2 report ready before it has flushed, which only the patch rules out.
+func TestUnpatchedNodeIsNotHeldToThePatch(t *testing.T) {
 	t.Parallel()
 	const run = "e=w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.a2.cf2"
 	page := readSettled(t, "/s/hdds-17579?v=om1.term-check&"+run)

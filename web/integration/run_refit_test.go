@@ -53,13 +53,13 @@ func mainRuns(t *testing.T) (runs []address.Address) {
 	for _, watched := range watchedRuns(t) {
 		for _, preset := range slices.Compact([]string{watched.Preset, engine.ReportPresetName}) {
 			run := parseLink(t, watched.Page()+"?p="+preset)
-			runs = append(runs, run.At(accountOf(run).Extended.Marks.Failure))
+			runs = append(runs, run.At(resultOf(run).Extended.Marks.Failure))
 		}
 	}
 	return runs
 }
 
-func accountOf(at address.Address) *analysis.Result {
+func resultOf(at address.Address) *analysis.Result {
 	return analysis.Analyze(analysis.Replaying(), at)
 }
 
@@ -75,7 +75,7 @@ func testEveryChangeOfSettings(t *testing.T, p portion) {
 	counts := map[string]int{}
 	for _, run := range casesOf(p, runs) {
 		page := read(t, run.String())
-		property := accountOf(run).Summarize(run.Step).Property
+		property := resultOf(run).Summarize(run.Step).Property
 		for _, choice := range otherChoices(page) {
 			t.Run(fmt.Sprint(run.Scenario.ID, ",", run.Preset, ",", choice), func(t *testing.T) {
 				link := applyOnPage(t, page, choice)
@@ -96,9 +96,9 @@ func testEveryChangeOfSettings(t *testing.T, p portion) {
 // checkApplied checks the page to which Apply has led from a run that violates a property. It returns the kind of page.
 func checkApplied(t *testing.T, link, property string) string {
 	to := parseLink(t, link)
-	account := accountOf(to)
+	result := resultOf(to)
 	for step := 1; step <= len(to.Schedule); step++ {
-		if !account.Extended.Trace.Steps[step].Happened() {
+		if !result.Extended.Trace.Steps[step].Happened() {
 			t.Errorf("%s skips step %d", link, step)
 		}
 	}
@@ -106,10 +106,10 @@ func checkApplied(t *testing.T, link, property string) string {
 	if to.Step == 0 {
 		return checkNoneFound(t, to, page, property)
 	}
-	if account.Extended.At(to.Step) != analysis.Failed {
+	if result.Extended.At(to.Step) != analysis.Failed {
 		t.Fatalf("%s shows no failure, and is not at step 0", link)
 	}
-	failure := account.Summarize(to.Step)
+	failure := result.Summarize(to.Step)
 	if failure.IsOtherProblem {
 		t.Errorf("%s shows a failure that is not this bug", link)
 	}
@@ -145,7 +145,7 @@ func checkNoneFound(t *testing.T, to address.Address, page, property string) str
 		if answer.Name == property {
 			t.Errorf("%s says that no failure was found, but %s violates %s", to, to.Scenario.Codes(answer.Schedule), property)
 		}
-		isFailure := accountOf(address.Of(to.Scenario, to.Setup, answer.Schedule)).Extended.Marks.Failure >= 0
+		isFailure := resultOf(address.Of(to.Scenario, to.Setup, answer.Schedule)).Extended.Marks.Failure >= 0
 		if isFailure && !strings.Contains(banner, "Not this bug: ") {
 			t.Errorf("%s names no other failure, but %s violates %s", to, to.Scenario.Codes(answer.Schedule), answer.Name)
 		}
@@ -183,10 +183,10 @@ func landingAt(t *testing.T, link string) landing {
 
 func TestApplyShowsTheBug(t *testing.T) {
 	const (
-		lesson  = "/s/hdds-17579?p=lesson"
-		patched = "/s/hdds-17579?v=om1.term-check.om2.term-check&p=lesson"
-		byHand  = "/s/hdds-17579?v=before.1.after.0&e=w1.r1-2.r1-3.c1.h1.a1.el2.r2-1.r2-3.c2.h2.cf2.rd2-d"
-		found   = "Found by a search"
+		walkthrough = "/s/hdds-17579?p=lesson"
+		patched     = "/s/hdds-17579?v=om1.term-check.om2.term-check&p=lesson"
+		byHand      = "/s/hdds-17579?v=before.1.after.0&e=w1.r1-2.r1-3.c1.h1.a1.el2.r2-1.r2-3.c2.h2.cf2.rd2-d"
+		found       = "Found by a search"
 	)
 	for _, c := range []struct {
 		name, from string
@@ -194,7 +194,7 @@ func TestApplyShowsTheBug(t *testing.T) {
 		want       landing
 	}{
 		{
-			name: "a run that fits stays", from: lesson, choices: []string{"crash=on"},
+			name: "a run that fits stays", from: walkthrough, choices: []string{"crash=on"},
 			want: landing{Name: "Short run: one write, changed", Step: 13, Boxes: "✕✓"},
 		},
 		{
@@ -202,7 +202,7 @@ func TestApplyShowsTheBug(t *testing.T) {
 			want: landing{Name: found, Step: 11, Boxes: "✕✓", Changed: 6},
 		},
 		{
-			name: "the part that fits is kept", from: lesson, choices: []string{"reads=leader-only"},
+			name: "the part that fits is kept", from: walkthrough, choices: []string{"reads=leader-only"},
 			want: landing{Name: found, Step: 13, Boxes: "✕✓", Changed: 13},
 		},
 		{
@@ -214,7 +214,7 @@ func TestApplyShowsTheBug(t *testing.T) {
 			want: landing{Name: found, Step: 12, Boxes: "✕✕", Changed: 2},
 		},
 		{
-			name: "before the failure", from: lesson + "&k=5", choices: []string{"reads=leader-only"},
+			name: "before the failure", from: walkthrough + "&k=5", choices: []string{"reads=leader-only"},
 			want: landing{Name: found, Step: 5, Boxes: "✕✓", Changed: 13},
 		},
 		{
@@ -234,7 +234,7 @@ func TestApplyShowsTheBug(t *testing.T) {
 			want: landing{Name: found, Step: 34, Boxes: "✕✓", Changed: 12},
 		},
 		{
-			name: "changed back", from: lesson, choices: []string{"reads=leader-only", "reads=default"},
+			name: "changed back", from: walkthrough, choices: []string{"reads=leader-only", "reads=default"},
 			want: landing{Name: "Short run: one write", Step: 13, Boxes: "✕✓", Changed: 13},
 		},
 		{
@@ -254,7 +254,7 @@ func TestApplyShowsTheBug(t *testing.T) {
 			want: landing{Name: "Follower keeps up", Step: 26, Changed: 26},
 		},
 		{
-			name: "both compared runs fail, as the ticket says", from: lesson + "&w=patched",
+			name: "both compared runs fail, as the ticket says", from: walkthrough + "&w=patched",
 			choices: []string{"option=linearizable", "reads=allow-follower"},
 			want:    landing{Name: found, Step: 15, Boxes: "✕✕", Changed: 13},
 		},
@@ -271,11 +271,11 @@ func TestApplyShowsTheBug(t *testing.T) {
 			want: landing{Name: "Leader flushes first", Step: 15, Boxes: "✕✓", Changed: 1},
 		},
 		{
-			name: "none found, and a second change brings the bug back", from: lesson, choices: []string{"reads=none", "reads=leader-only"},
+			name: "none found, and a second change brings the bug back", from: walkthrough, choices: []string{"reads=none", "reads=leader-only"},
 			want: landing{Name: found, Step: 13, Boxes: "✕✓", Changed: 1},
 		},
 		{
-			name: "none found in Compare, and changed back", from: lesson + "&w=patched", choices: []string{"reads=none", "reads=default"},
+			name: "none found in Compare, and changed back", from: walkthrough + "&w=patched", choices: []string{"reads=none", "reads=default"},
 			want: landing{Name: "Short run: one write", Step: 13, Boxes: "✕✓", Changed: 1},
 		},
 		{
@@ -370,9 +370,9 @@ func linkedPreset(page string) string {
 }
 
 func TestClassSeesNoticeOfApply(t *testing.T) {
-	presenter, room := opened(t)
-	teacher := presenter.enters(room)
-	student := newVisitor(t, presenter.base).enters(room)
+	presenter, classroom := opened(t)
+	teacher := presenter.enters(classroom)
+	student := newVisitor(t, presenter.base).enters(classroom)
 	link := "/class" + apply(t, "/s/hdds-17458?k=15&p=report", "split=none")
 	says(t, teacher, `{"seen":1,"step":"`+link+`"}`)
 	_, at, page := hears(t, student)

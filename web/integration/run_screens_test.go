@@ -88,11 +88,11 @@ func TestWayBack(t *testing.T) {
 // TestPairWordsEachSide checks that an event on the patched side says what it does there.
 func TestPairWordsEachSide(t *testing.T) {
 	page := read(t, "/s/hdds-17579?k=23&w=om1.term-check.om2.term-check&p=report")
-	shipped, patched, _ := strings.Cut(page, "the system, patched")
+	unpatched, patched, _ := strings.Cut(page, "the system, patched")
 	patched, _, _ = strings.Cut(patched, `class="tabs"`)
 	patched, _, _ = strings.Cut(patched, `<div id="numbered" hidden>`) // the number keys belong to neither side
 	const stale, refused = "a default read: w2 not found, w1 blocked", "a default read: not ready, retry"
-	wantNoText(t, "the unpatched side", shipped, refused)
+	wantNoText(t, "the unpatched side", unpatched, refused)
 	wantText(t, "the patched side", patched, refused)
 	wantNoText(t, "the patched side", patched, stale, "event-label harms")
 }

@@ -26,10 +26,10 @@ func advisedPress(page string) string {
 	return ""
 }
 
-// TestLabelsLeadToHarm begins with the empty run in the settings of each report, and opens only menus with a sign.
-func TestLabelsLeadToHarm(t *testing.T) { testLabelsLeadToHarm(t, listed()[:1]) }
+// TestLabelsLeadToFailure begins with the empty run in the settings of each report, and opens only menus with a sign.
+func TestLabelsLeadToFailure(t *testing.T) { testLabelsLeadToFailure(t, listed()[:1]) }
 
-func testLabelsLeadToHarm(t *testing.T, cases []*engine.Scenario) {
+func testLabelsLeadToFailure(t *testing.T, cases []*engine.Scenario) {
 	const maxPresses = 100
 	for _, s := range cases {
 		setup, _, _ := s.Preset("report")

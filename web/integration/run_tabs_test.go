@@ -147,11 +147,11 @@ func TestWayBackToTheReport(t *testing.T) {
 // TestWalkthroughLeadsBack checks that a look at the walkthrough loses no run.
 func TestWalkthroughLeadsBack(t *testing.T) {
 	const run = "v=om2.wait&e=a2.a2"
-	walk := find(read(t, "/s/hdds-17458?"+run), "a:matches(^Walkthrough$)").attr("href")
-	if !strings.HasSuffix(walk, url.QueryEscape(run)) {
-		t.Fatalf("the walkthrough is at %s, want it to end with %s", walk, url.QueryEscape(run))
+	walkthrough := find(read(t, "/s/hdds-17458?"+run), "a:matches(^Walkthrough$)").attr("href")
+	if !strings.HasSuffix(walkthrough, url.QueryEscape(run)) {
+		t.Fatalf("the walkthrough is at %s, want it to end with %s", walkthrough, url.QueryEscape(run))
 	}
-	if back := find(read(t, walk), "a:matches(^Run$)").attr("href"); back != "/s/hdds-17458?"+run {
+	if back := find(read(t, walkthrough), "a:matches(^Run$)").attr("href"); back != "/s/hdds-17458?"+run {
 		t.Errorf("Run leads to %s, want /s/hdds-17458?%s", back, run)
 	}
 }

@@ -56,7 +56,7 @@ func FuzzMessage(f *testing.F) {
 	server := httptest.NewServer(h)
 	f.Cleanup(server.Close)
 	made := post(h, "/room", url.Values{"link": {shownFirst}})
-	room := server.URL + made.Header.Get("Location") + "/ws"
+	classroom := server.URL + made.Header.Get("Location") + "/ws"
 	presenter := http.Header{"Cookie": {made.Cookies()[0].String()}}
 	for _, seed := range []string{
 		`{"id":1,"url":"/s/hdds-17458"}`,
@@ -72,7 +72,7 @@ func FuzzMessage(f *testing.F) {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, said string) {
-		c, _, err := websocket.Dial(t.Context(), room, &websocket.DialOptions{HTTPHeader: presenter})
+		c, _, err := websocket.Dial(t.Context(), classroom, &websocket.DialOptions{HTTPHeader: presenter})
 		if err != nil {
 			t.Fatalf("the room takes no more: %v", err)
 		}

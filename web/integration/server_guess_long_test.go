@@ -20,15 +20,15 @@ func TestLargeClass(t *testing.T) {
 	server := httptest.NewServer(h)
 	t.Cleanup(server.Close)
 	presenter := newVisitor(t, server.URL)
-	_, room, _ := presenter.opens("/room", url.Values{"link": {shownFirst}})
-	steps := presenter.enters(room)
+	_, classroom, _ := presenter.opens("/room", url.Values{"link": {shownFirst}})
+	steps := presenter.enters(classroom)
 	var in, all sync.WaitGroup
 	for range 120 {
 		in.Add(1)
 		all.Go(func() {
 			c := func() *websocket.Conn {
 				defer in.Done()
-				return newVisitor(t, server.URL).enters(room)
+				return newVisitor(t, server.URL).enters(classroom)
 			}()
 			if revision, _, _ := hears(t, c); revision != 2 {
 				t.Errorf("a follower sees revision %d, want 2", revision)

@@ -38,36 +38,36 @@ func TestGuesses(t *testing.T) {
 	h, _, _ := keeping(t, "")
 	synctest.Test(t, func(t *testing.T) {
 		made := post(h, "/room", url.Values{"link": {shownFirst}})
-		room := made.Header.Get("Location")
+		classroom := made.Header.Get("Location")
 		presenter := made.Cookies()[0]
 		link := post(h, "/l", url.Values{"link": {shownFirst}}).Header.Get("Location")
 		const network = "192.0.2.7"
-		follower := from(h, network, room).Cookies()[0]
+		follower := from(h, network, classroom).Cookies()[0]
 		for n := range 99 {
 			if r := from(h, network, "/room/"+code(n)); r.StatusCode != http.StatusNotFound {
 				t.Fatalf("code %d answers %d, want 404", n, r.StatusCode)
 			}
 		}
 		for n := range 300 { // typed in capitals, which leads on and renders nothing
-			if r := from(h, network, "/room/"+strings.ToUpper(room[len("/room/"):])); r.Header.Get("Location") != room {
-				t.Fatalf("follower %d gets %d, want a redirect to %s", n, r.StatusCode, room)
+			if r := from(h, network, "/room/"+strings.ToUpper(classroom[len("/room/"):])); r.Header.Get("Location") != classroom {
+				t.Fatalf("follower %d gets %d, want a redirect to %s", n, r.StatusCode, classroom)
 			}
 		}
 		if r := from(h, network, "/l/zzzzzzz"); r.StatusCode != http.StatusNotFound {
 			t.Fatalf("the last guess answers %d, want 404", r.StatusCode)
 		}
-		for _, target := range []string{"/room/" + code(100), room, room + "/take?key=x", room + "/ws", link, "/l/zzzzzzz"} {
+		for _, target := range []string{"/room/" + code(100), classroom, classroom + "/take?key=x", classroom + "/ws", link, "/l/zzzzzzz"} {
 			if r := from(h, network, target); r.StatusCode != http.StatusTooManyRequests {
 				t.Errorf("after 100 wrong codes %s answers %d, want 429", target, r.StatusCode)
 			}
 		}
-		if r := from(h, network, room); r.Header.Get("Retry-After") != "1" {
+		if r := from(h, network, classroom); r.Header.Get("Retry-After") != "1" {
 			t.Errorf("Retry-After is %q, want 1", r.Header.Get("Retry-After"))
 		}
 		for who, r := range map[string]*http.Response{
-			"the presenter":   from(h, network, room, presenter),
-			"a follower":      from(h, network, room, follower),
-			"another network": from(h, "192.0.2.8", room),
+			"the presenter":   from(h, network, classroom, presenter),
+			"a follower":      from(h, network, classroom, follower),
+			"another network": from(h, "192.0.2.8", classroom),
 		} {
 			if r.StatusCode != http.StatusOK {
 				t.Errorf("%s gets %d, want 200", who, r.StatusCode)
@@ -75,11 +75,11 @@ func TestGuesses(t *testing.T) {
 		}
 		forged := *follower
 		forged.Value = forged.Value[:len(forged.Value)-1] + "x"
-		if r := from(h, network, room, &forged); r.StatusCode != http.StatusTooManyRequests {
+		if r := from(h, network, classroom, &forged); r.StatusCode != http.StatusTooManyRequests {
 			t.Errorf("a follower who was never there gets %d", r.StatusCode)
 		}
 		time.Sleep(time.Second)
-		if r := from(h, network, room); r.StatusCode != http.StatusOK {
+		if r := from(h, network, classroom); r.StatusCode != http.StatusOK {
 			t.Errorf("a second later the room answers %d, want 200", r.StatusCode)
 		}
 	})

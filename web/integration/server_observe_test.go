@@ -26,11 +26,11 @@ func TestMetrics(t *testing.T) {
 	server := httptest.NewServer(h)
 	defer server.Close()
 	presenter := newVisitor(t, server.URL)
-	_, room, _ := presenter.opens("/room", url.Values{"link": {shownFirst}})
-	socket := presenter.enters(room)
+	_, classroom, _ := presenter.opens("/room", url.Values{"link": {shownFirst}})
+	socket := presenter.enters(classroom)
 	says(t, socket, `{"seen":1,"step":"`+shownNext+`"}`)
 	hears(t, socket)
-	newVisitor(t, server.URL).enters(room)
+	newVisitor(t, server.URL).enters(classroom)
 	for told := ""; !strings.Contains(told, `"followers":1`); { // who has come in
 		_, b, err := socket.Read(t.Context())
 		if err != nil {
@@ -69,23 +69,23 @@ func TestLogKeepsSecrets(t *testing.T) {
 	h := start(t, web.Config{Scenarios: []*engine.Scenario{enginetest.Failing(enginetest.ViewFails), listed()[0]}, Store: kept,
 		Log: slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelDebug}))})
 	made := post(h, "/room", url.Values{"link": {shownFirst}})
-	room := made.Header.Get("Location")
+	classroom := made.Header.Get("Location")
 	presenter := made.Cookies()[0]
-	follower := from(h, "192.0.2.1", room).Cookies()[0]
-	offer := httptest.NewRequest(http.MethodPost, room+"/offer", nil)
+	follower := from(h, "192.0.2.1", classroom).Cookies()[0]
+	offer := httptest.NewRequest(http.MethodPost, classroom+"/offer", nil)
 	offer.AddCookie(presenter)
 	w := httptest.NewRecorder()
 	h.ServeHTTP(w, offer)
 	key := regexp.MustCompile(`take\?key=(\w+)`).FindStringSubmatch(w.Body.String())[1]
-	from(h, "192.0.2.1", room+"/take?key="+key, follower)
-	from(h, "192.0.2.1", "/open?link=http://x"+room, follower)
-	from(h, "192.0.2.1", room+"/ws", presenter)
-	h.ServeHTTP(gone{}, httptest.NewRequest(http.MethodGet, room+"/take?key="+key, nil))
-	taken := post(h, room+"/take", url.Values{"key": {key}}).Cookies()[0]
+	from(h, "192.0.2.1", classroom+"/take?key="+key, follower)
+	from(h, "192.0.2.1", "/open?link=http://x"+classroom, follower)
+	from(h, "192.0.2.1", classroom+"/ws", presenter)
+	h.ServeHTTP(gone{}, httptest.NewRequest(http.MethodGet, classroom+"/take?key="+key, nil))
+	taken := post(h, classroom+"/take", url.Values{"key": {key}}).Cookies()[0]
 	from(h, "192.0.2.1", "/s/hdds-1?e=a1.a2")
 
 	secrets := map[string]string{
-		"the code":               room[len("/room/"):],
+		"the code":               classroom[len("/room/"):],
 		"the presenter's secret": presenter.Value,
 		"the next presenter's":   taken.Value,
 		"a follower's cookie":    follower.Value,

@@ -83,13 +83,13 @@ func TestOtherOriginsCannotUseUpTheReadersGuesses(t *testing.T) {
 	for sender, header := range requestsOfOtherOrigins() {
 		h, _, _ := keeping(t, "")
 		synctest.Test(t, func(t *testing.T) {
-			room := post(h, "/room", url.Values{"link": {shownFirst}}).Header.Get("Location")
+			classroom := post(h, "/room", url.Values{"link": {shownFirst}}).Header.Get("Location")
 			link := post(h, "/l", url.Values{"link": {shownFirst}}).Header.Get("Location")
 			for n := range 60 {
 				statusWithHeader(h, "/room/"+code(n), header)
 				statusWithHeader(h, "/l/zzzzzzz", header)
 			}
-			for _, target := range []string{room, link} {
+			for _, target := range []string{classroom, link} {
 				wantStatus(t, sender+" after its wrong codes", statusWithHeader(h, target, header), http.StatusTooManyRequests)
 				for reader, header := range requestsOfReaders() {
 					wantStatus(t, reader+" after wrong codes of "+sender, statusWithHeader(h, target, header), http.StatusOK)

@@ -89,16 +89,16 @@ func TestBehindTLS(t *testing.T) {
 				t.Errorf("the file has no address of the server: %.300s", text)
 			}
 
-			_, room, page := v.opens("/class/viz/room", url.Values{"link": {shownFirst}})
+			_, classroom, page := v.opens("/class/viz/room", url.Values{"link": {shownFirst}})
 			picture, err := png.Decode(base64.NewDecoder(base64.StdEncoding, strings.NewReader(qrOf(page))))
 			if err != nil {
 				t.Fatal(err)
 			}
-			if read, err := qr.Decode(picture); err != nil || read != v.base+room {
-				t.Errorf("the QR code says %q, %v; want %s", read, err, v.base+room)
+			if read, err := qr.Decode(picture); err != nil || read != v.base+classroom {
+				t.Errorf("the QR code says %q, %v; want %s", read, err, v.base+classroom)
 			}
-			socket := v.enters(room)
-			other := v.enters(room)
+			socket := v.enters(classroom)
+			other := v.enters(classroom)
 			says(t, socket, `{"seen":1,"step":"/class/viz`+shownNext+`"}`)
 			if revision, at, _ := hears(t, other); revision != 2 || at != "/class/viz"+shownNext {
 				t.Errorf("the room shows revision %d, %s; want revision 2, /class/viz%s", revision, at, shownNext)
@@ -107,7 +107,7 @@ func TestBehindTLS(t *testing.T) {
 			if status, _, _ := stranger.opens("/class/viz/room", url.Values{"link": {shownFirst}}); status != http.StatusForbidden {
 				t.Errorf("a form of another site is answered with %d, want 403", status)
 			}
-			for _, socket := range []string{"/class/viz/ws", room + "/ws"} {
+			for _, socket := range []string{"/class/viz/ws", classroom + "/ws"} {
 				_, r, err := websocket.Dial(t.Context(), v.base+socket, &websocket.DialOptions{HTTPClient: &stranger.http})
 				if r == nil {
 					t.Errorf("dialing %s from another site: %v, want a response with status 403", socket, err)

@@ -67,7 +67,7 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 	patched, _ := compare.WithRole(base.Setup, engine.SetupPatched)
 	for _, version := range versions {
 		at := base
-		if role, ok := map[string]engine.SetupRole{"unpatched": engine.SetupShipped, "patched": engine.SetupPatched}[version]; ok {
+		if role, ok := map[string]engine.SetupRole{"unpatched": engine.SetupUnpatched, "patched": engine.SetupPatched}[version]; ok {
 			setup, _ := compare.WithRole(at.Setup, role)
 			at = analysis.Analyze(analysis.Replaying(), at.At(0)).SwitchedWithoutRetry(at.Under(setup))
 		}

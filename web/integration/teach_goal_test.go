@@ -72,8 +72,8 @@ func TestOwnRunLeadsToTheFailure(t *testing.T) {
 func TestOwnRunKeepsItsOutlookAfterAFault(t *testing.T) {
 	start := find(read(t, "/s/hdds-16832?p=report"), ".item.own").attr("href")
 	page := read(t, start+".el2.ct1.w2.r2-3.r2-3.c2.cf2.a2.sn2")
-	way := parseLink(t, attributeOf(page, "show-me", "href"))
-	if got := way.Scenario.Codes(way.Schedule[way.Step-3:]); got != "hl1.n2-1.in1" || !strings.Contains(page, "can fail in 3 steps") {
+	counterexample := parseLink(t, attributeOf(page, "show-me", "href"))
+	if got := counterexample.Scenario.Codes(counterexample.Schedule[counterexample.Step-3:]); got != "hl1.n2-1.in1" || !strings.Contains(page, "can fail in 3 steps") {
 		t.Errorf("after the partition, Show me ends with %s, want hl1.n2-1.in1 and a page that says “can fail in 3 steps”", got)
 	}
 	if next := hrefOf(page, "go-forward"); !strings.HasSuffix(next, ".sn2.hl1") {

@@ -37,11 +37,11 @@ func solveClosingTask(t *testing.T, site *web.Site, s *engine.Scenario) string {
 
 func TestSolvedTaskLeadsToTheNextWalkthrough(t *testing.T) {
 	course := walkthrough.Course(listed())
-	for i, lesson := range course {
-		if lesson.IsPrimer {
+	for i, walkthrough := range course {
+		if walkthrough.IsPrimer {
 			continue
 		}
-		s := lesson.First.Scenario
+		s := walkthrough.First.Scenario
 		want := "All walkthroughs: /lessons"
 		if i+1 < len(course) {
 			want = "Next walkthrough: " + course[i+1].First.String()

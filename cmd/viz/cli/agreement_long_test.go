@@ -86,7 +86,7 @@ func presetRuns(t *testing.T, s *engine.Scenario) (links []string) {
 			t.Fatal(err)
 		}
 		setups := []engine.Setup{at.Setup}
-		for _, role := range []engine.SetupRole{engine.SetupShipped, engine.SetupPatched} {
+		for _, role := range []engine.SetupRole{engine.SetupUnpatched, engine.SetupPatched} {
 			if setup, ok := compare.WithRole(at.Setup, role); ok {
 				setups = append(setups, setup)
 			}

@@ -160,7 +160,7 @@ func compareCheck(t *testing.T, server pageServer, setup engine.Setup) {
 
 	wantCode := exitOK
 	if slices.Contains(onPage, "✕") || slices.Contains(onPage, "▲") {
-		wantCode = exitBroken
+		wantCode = exitViolated
 	} else if slices.Contains(onPage, "?") {
 		wantCode = exitUnknown
 	}

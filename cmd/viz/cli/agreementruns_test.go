@@ -134,7 +134,7 @@ func (c comparison) compareExitStatus(code int, judged judgedRun) {
 	}
 	want := exitOK
 	if c.own.sign == "✕" || judged.Status == "violated" {
-		want = exitBroken
+		want = exitViolated
 	}
 	wantSame(c.T, c.link, "the exit status", code, want)
 }

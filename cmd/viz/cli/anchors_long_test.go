@@ -20,7 +20,7 @@ var minimalCheckout = map[string]string{
 func TestAnchorsCheckout(t *testing.T) {
 	dir := t.TempDir()
 	writeFiles(t, dir, minimalCheckout)
-	text := mustRun(t, exitBroken, "anchors", "hdds-17458", "--ozone", dir)
+	text := mustRun(t, exitViolated, "anchors", "hdds-17458", "--ozone", dir)
 	for _, want := range []string{
 		"→ OzoneManagerDoubleBuffer.pause\n    event pause\n    ozone 78d5650c313f hadoop-ozone/ozone-manager/src/main/java/org/apache/hadoop/ozone/om/ratis/OzoneManagerDoubleBuffer.java\n    changed since\n",
 		"✕ OzoneManagerDoubleBuffer.unpause\n", "1 changed since, ", " gone, ", " not looked up\n",
@@ -50,7 +50,7 @@ func TestAnchorsCheckout(t *testing.T) {
 	}
 	want := strings.TrimSuffix(text, "\n\n") + " · against Ozone " + string(revision) + "\n"
 	for _, of := range []string{dir, filepath.Join(dir, ".git")} {
-		if got := mustRun(t, exitBroken, "anchors", "hdds-17458", "--ozone", of); got != want {
+		if got := mustRun(t, exitViolated, "anchors", "hdds-17458", "--ozone", of); got != want {
 			t.Errorf("%s:\n%s\nwant\n%s", of, got, want)
 		}
 	}

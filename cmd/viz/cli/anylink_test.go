@@ -88,7 +88,7 @@ func TestLargeAnyLink(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := db.PutRoom("abcdefgh", store.Room{Revision: 1, Address: state.Link, Ends: time.Now().Add(time.Hour)}); err != nil {
+	if _, err := db.PutClassroom("abcdefgh", store.Classroom{Revision: 1, Address: state.Link, Ends: time.Now().Add(time.Hour)}); err != nil {
 		t.Fatal(err)
 	}
 	const host = "http://viz.example.org"

@@ -29,7 +29,7 @@ func TestAsk(t *testing.T) {
 			says: []string{"from step 2", "Yes, 4 steps after step 2."},
 		},
 		{
-			code: exitBroken,
+			code: exitViolated,
 			args: []string{"hdds-17458", "--setup", "shipped-live", "--ask", "bucket/b differs"},
 			says: []string{"Never: all 225 states checked."},
 		},

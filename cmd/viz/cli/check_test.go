@@ -56,7 +56,7 @@ func (c checkOutput) verdicts() string {
 }
 
 func TestCheckJSON(t *testing.T) {
-	c := runCheckJSON(t, exitBroken, "hdds-13086")
+	c := runCheckJSON(t, exitViolated, "hdds-13086")
 	if c.Scenario != "hdds-13086" {
 		t.Errorf("the scenario is %q, want \"hdds-13086\"", c.Scenario)
 	}
@@ -129,12 +129,12 @@ func TestCheckBounds(t *testing.T) {
 		args, bound, verdict string
 		code                 int
 	}{
-		{"hdds-13086 --max-depth 6", "depth", "one-at-a-time unknown 0", exitBroken}, // by another rule, after 5 events
-		{"hdds-13086 --max-depth 7", "depth", "one-at-a-time broken 7", exitBroken},
+		{"hdds-13086 --max-depth 6", "depth", "one-at-a-time unknown 0", exitViolated}, // by another rule, after 5 events
+		{"hdds-13086 --max-depth 7", "depth", "one-at-a-time broken 7", exitViolated},
 		{"hdds-13086 --setup turns --max-depth 7", "depth", "one-at-a-time unknown 0", exitUnknown},
 		{"hdds-13086 --setup turns --max-states 100", "states", "one-at-a-time unknown 0", exitUnknown},
 		{"hdds-13086 --timeout 1ns", "time", "one-at-a-time unknown 0", exitUnknown},
-		{"hdds-17458 --max-memory 0.0005", "memory", "agreement unknown 0", exitBroken},
+		{"hdds-17458 --max-memory 0.0005", "memory", "agreement unknown 0", exitViolated},
 	} {
 		got := runCheckJSON(t, c.code, strings.Fields(c.args)...)
 		if got.Ended != "bound" {
@@ -179,7 +179,7 @@ func TestCheckCancelled(t *testing.T) {
 // are those of the whole run.
 func TestCheckFrom(t *testing.T) {
 	const link = "/s/hdds-13086?e=rq1.mv4.rq1.dp1&k=3"
-	c := runCheckJSON(t, exitBroken, link, "--from")
+	c := runCheckJSON(t, exitViolated, link, "--from")
 	first := c.Properties[0]
 	if first.Verdict != "broken" {
 		t.Errorf("--from: the first verdict is %q, want \"broken\"", first.Verdict)
@@ -190,12 +190,12 @@ func TestCheckFrom(t *testing.T) {
 	if c.States >= 156 {
 		t.Errorf("--from: the search has %d states, want fewer than the 156 of a whole search", c.States)
 	}
-	broken := runCheckJSON(t, exitBroken, "/s/hdds-13086?p=report", "--from").Properties[0]
-	if broken.Verdict != "broken" || len(broken.Schedule) != 7 || broken.Reason != "d1 runs two reconciliations of c1 at the same time" {
+	violated := runCheckJSON(t, exitViolated, "/s/hdds-13086?p=report", "--from").Properties[0]
+	if violated.Verdict != "broken" || len(violated.Schedule) != 7 || violated.Reason != "d1 runs two reconciliations of c1 at the same time" {
 		t.Errorf("--from a state that violates the property: got %+v, want broken after 7 steps, because d1 runs two reconciliations",
-			broken)
+			violated)
 	}
-	if c := runCheckJSON(t, exitBroken, link); c.States != 156 {
+	if c := runCheckJSON(t, exitViolated, link); c.States != 156 {
 		t.Errorf("without --from a link's setup is searched from the start: %d states", c.States)
 	}
 	if c := runCheckJSON(t, exitOK, link, "--from", "--set", "d1=turns"); c.Setup["d1"] != "turns" || *c.Name != "turns" {
@@ -209,7 +209,7 @@ func TestCheckLinks(t *testing.T) {
 	for _, of := range []struct {
 		report, setup string
 		code          int
-	}{{"hdds-13086", "shipped", exitBroken}, {"hdds-16092", "shipped", exitBroken}, {"hdds-17458", "shipped-plain", exitOK}} {
+	}{{"hdds-13086", "shipped", exitViolated}, {"hdds-16092", "shipped", exitViolated}, {"hdds-17458", "shipped-plain", exitOK}} {
 		for _, p := range runCheckJSON(t, of.code, of.report, "--setup", of.setup, "--base", "http://x/y").Properties {
 			if p.Link == nil {
 				continue
@@ -226,9 +226,9 @@ func TestCheckLinks(t *testing.T) {
 	}
 }
 
-// TestUnpromisedRuleDoesNotFail checks that check and step succeed if only an unpromised rule
+// TestOptionalPropertyDoesNotFail checks that check and step succeed if only an unpromised rule
 // breaks. The version ratis-waits promises nothing about flushes.
-func TestUnpromisedRuleDoesNotFail(t *testing.T) {
+func TestOptionalPropertyDoesNotFail(t *testing.T) {
 	setup := []string{"hdds-17579", "--set", "oms=1,before=1,crash=on,om1=ratis-waits"}
 	c := runCheckJSON(t, exitOK, setup...)
 	p := c.Properties[2]
@@ -261,7 +261,7 @@ func TestCheckAll(t *testing.T) {
 	if want := []string{"shipped", "patched", "patched", "turns"}; !slices.Equal(names, want) { // the second is also called container-key
 		t.Errorf("the setups are %v, want %v", names, want)
 	}
-	wantLines(t, mustRun(t, exitBroken, "check", "hdds-13086", "--all", "--max-states", "118"),
+	wantLines(t, mustRun(t, exitViolated, "check", "hdds-13086", "--all", "--max-states", "118"),
 		"setup  states  one-at-a-time  no-lost-peer  asked-in-the-end",
 		"shipped  > 118  ✕ 7  ✕ 5  ✕ 5",
 		"turns  > 118  ?  ?  ?",
@@ -301,7 +301,7 @@ func TestCheckOutcome(t *testing.T) {
 		begins := checkPasses
 		switch {
 		case strings.Contains(json.stdout, `"sign":"✕"`) || strings.Contains(json.stdout, `"sign":"▲"`):
-			want = exitBroken
+			want = exitViolated
 			begins = "failed: "
 		case strings.Contains(json.stdout, `"sign":"?"`):
 			want = exitUnknown
@@ -357,13 +357,13 @@ func TestCheckJSONHasWhatTextKnows(t *testing.T) {
 		wantLines(t, text, "  "+f.Flag+"  "+f.Property+"  "+f.Settings)
 	}
 	first := c.EarlierFailures[0]
-	other := mustRun(t, exitBroken, append([]string{"check", "hdds-16804"}, strings.Fields(first.Flag)...)...)
+	other := mustRun(t, exitViolated, append([]string{"check", "hdds-16804"}, strings.Fields(first.Flag)...)...)
 	wantParts(t, "the conclusion of "+first.Flag, lastLine(other), first.Property)
 }
 
 func TestSetupThatOnlyWaitsIsNoEarlierFailure(t *testing.T) {
 	for _, f := range runCheckJSON(t, exitOK, "hdds-17458", "--setup", "patched").EarlierFailures {
-		mustRun(t, exitBroken, append([]string{"check", "hdds-17458"}, strings.Fields(f.Flag)...)...)
+		mustRun(t, exitViolated, append([]string{"check", "hdds-17458"}, strings.Fields(f.Flag)...)...)
 	}
 }
 
@@ -376,7 +376,7 @@ func TestCheckJSONHasKnownFindings(t *testing.T) {
 	for _, f := range findings {
 		wantLines(t, text, "  "+f.Label+" ("+f.Evidence+"): "+f.Text)
 	}
-	if got := runCheckJSON(t, exitBroken, "hdds-17458").Findings; got != nil {
+	if got := runCheckJSON(t, exitViolated, "hdds-17458").Findings; got != nil {
 		t.Errorf("the unpatched version has the findings %+v, want none", got)
 	}
 }

@@ -32,7 +32,7 @@ func runSimulateJSON(t *testing.T, code int, args string) (c simulateOutput) {
 
 func TestSimulateLinksShowTheViolation(t *testing.T) {
 	for _, source := range []string{"hdds-13086", "/s/hdds-13086?e=rq1.dp1 --from"} {
-		c := runSimulateJSON(t, exitBroken, source+" --simulate 500 --seed 7")
+		c := runSimulateJSON(t, exitViolated, source+" --simulate 500 --seed 7")
 		if c.Simulation.Runs != 500 {
 			t.Errorf("%s: the number of runs is %v, want 500", source, c.Simulation.Runs)
 		}
@@ -61,7 +61,7 @@ func TestSimulateLinksShowTheViolation(t *testing.T) {
 			if p.Link == nil {
 				t.Fatalf("%s: %s has no link, want one to its violation", source, p.Name)
 			}
-			mustRun(t, exitBroken, "step", *p.Link)
+			mustRun(t, exitViolated, "step", *p.Link)
 		}
 	}
 }
@@ -127,12 +127,12 @@ func TestStoppedSearchSuggestsSimulation(t *testing.T) {
 		if !ok {
 			t.Fatalf("check %s: want a suggested command with --simulate in\n%s", source, out)
 		}
-		again := mustRun(t, exitBroken, strings.Fields(strings.ReplaceAll(command, `"`, "")+" --simulate 300")...)
+		again := mustRun(t, exitViolated, strings.Fields(strings.ReplaceAll(command, `"`, "")+" --simulate 300")...)
 		if heading, _, _ := strings.Cut(out, "\n"); !strings.HasPrefix(again, heading+"\n") {
 			t.Errorf("%s suggests %s, which prints\n%s\nwant the heading %q", source, command, again, heading)
 		}
 	}
-	if out := mustRun(t, exitBroken, "check", "hdds-13086"); strings.Contains(out, "--simulate") {
+	if out := mustRun(t, exitViolated, "check", "hdds-13086"); strings.Contains(out, "--simulate") {
 		t.Errorf("a complete search: want no suggestion of --simulate in\n%s", out)
 	}
 }

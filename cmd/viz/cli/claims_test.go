@@ -91,7 +91,7 @@ func TestUnmetClaim(t *testing.T) {
 	s := *hdds17458.Scenario()
 	claim := engine.Claim{
 		ID: "17458-99", Text: "om2 deletes the bucket.", Label: engine.LabelRun,
-		Run: "preset report", Ask: "show om2/answer/4", Expected: "om2/answer/4 = OK", Counter: "preset patched",
+		Run: "preset report", Ask: "show om2/answer/4", Expected: "om2/answer/4 = OK", Control: "preset patched",
 	}
 	run := func(claim engine.Claim, args ...string) (code int, stdout, stderr string) {
 		s.Claims = []engine.Claim{claim}
@@ -101,8 +101,8 @@ func TestUnmetClaim(t *testing.T) {
 		return code, out.String(), err.String()
 	}
 	code, out, _ := run(claim)
-	if code != exitBroken {
-		t.Errorf("an unmet claim ends with %d, want %d", code, exitBroken)
+	if code != exitViolated {
+		t.Errorf("an unmet claim ends with %d, want %d", code, exitViolated)
 	}
 	wantLines(t, out,
 		"✕ 17458-99  run",
@@ -110,9 +110,9 @@ func TestUnmetClaim(t *testing.T) {
 		"    got: om2/answer/4 = CONTAINS_SNAPSHOT",
 		"0 confirmed, 1 not confirmed")
 	code, out, _ = run(claim, "--json")
-	if code != exitBroken || !strings.Contains(out, `"got":"om2/answer/4 = CONTAINS_SNAPSHOT","met":false}`) {
+	if code != exitViolated || !strings.Contains(out, `"got":"om2/answer/4 = CONTAINS_SNAPSHOT","met":false}`) {
 		t.Errorf("an unmet claim with --json ends with %d, want %d, the answer CONTAINS_SNAPSHOT and met = false:\n%s",
-			code, exitBroken, out)
+			code, exitViolated, out)
 	}
 	claim.Ask = "show om9/answer/4"
 	if code, _, stderr := run(claim); code != exitUsage || stderr != `viz: claim 17458-99: show om9/answer/4: hdds-17458 has no cell "om9/answer/4" in this setup`+"\n" {

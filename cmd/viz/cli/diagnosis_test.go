@@ -24,7 +24,7 @@ func TestSlipGivesNoVerdict(t *testing.T) {
 		code       int
 		says       string // a regular expression
 	}{
-		{"", "", exitBroken, "failed: durable"},
+		{"", "", exitViolated, "failed: durable"},
 		{"", "--setup patched", exitOK, checkPasses},
 		{"outside", "", exitPanic, "the event x1 at the start: crash" + outside + "it could happen at first, and now it cannot"},
 		{"outside", "--max-states 5", exitPanic, "crash" + outside},
@@ -47,16 +47,16 @@ func TestSlipGivesNoVerdict(t *testing.T) {
 		{"noview", "", exitPanic, "the Model needs a View"},
 		{"reason", "", exitPanic, `has \{1\}, but Because got no number for it`},
 		{"index", "", exitPanic, `the effect of f2 after the events w2: runtime error: index out of range .* \(sliptest.go:\d+;`},
-		{"counter", "--max-states 5000", exitBroken, `The field with the most values is requests, with at least \d\d\d`},
-		{"wrap", "", exitBroken, "The field sequence takes nearly all 256 values"},
-		{"key", "", exitBroken, `(?s)warning: The preset report is left out: no event is called "x1".*e=w1.c1`},
-		{"preset", "", exitBroken, `warning: The preset report does not .*"durable"`},
+		{"counter", "--max-states 5000", exitViolated, `The field with the most values is requests, with at least \d\d\d`},
+		{"wrap", "", exitViolated, "The field sequence takes nearly all 256 values"},
+		{"key", "", exitViolated, `(?s)warning: The preset report is left out: no event is called "x1".*e=w1.c1`},
+		{"preset", "", exitViolated, `warning: The preset report does not .*"durable"`},
 		{"noinit", "", exitOK, `warning: In the preset report, step 1 \(w1\) cannot happen`},
 		{"noinit", "", exitOK, `warning: The actions? .*write.* never happens?`},
 		{"noinit", "--all", exitOK, `warning: In the preset report, step 1 .*\nwarning in shipped and patched: The actions? .*write.* never happens?`},
 		{"noinit", "--json", exitOK, `"warnings":\["In the preset report.*never happens?`},
-		{"wrap", "--all", exitBroken, "warning in shipped.*: The field sequence takes nearly all 256 values"},
-		{"key", "--all", exitBroken, `warning: The preset report is left out`},
+		{"wrap", "--all", exitViolated, "warning in shipped.*: The field sequence takes nearly all 256 values"},
+		{"key", "--all", exitViolated, `warning: The preset report is left out`},
 		{"copydo", "", exitOK, `warning: The preset report does not .*"durable"`},
 	} {
 		s := sliptest.Scenario(c.slip)
@@ -86,14 +86,14 @@ func TestStalePresetStopsAFinishedReport(t *testing.T) {
 }
 
 func TestMistakesStopOnlyTheirReport(t *testing.T) {
-	broken := sliptest.Scenario("noeach")
-	broken.ID = "broken"
-	broken.Title = ""
-	broken.Area = ""
-	broken.Draft = true
-	broken.Setups = append(broken.Setups, engine.NamedSetup{Name: "other", Set: "colour=red"})
+	violated := sliptest.Scenario("noeach")
+	violated.ID = "broken"
+	violated.Title = ""
+	violated.Area = ""
+	violated.Draft = true
+	violated.Setups = append(violated.Setups, engine.NamedSetup{Name: "other", Set: "colour=red"})
 	load := func() []*engine.Scenario {
-		return []*engine.Scenario{kit.Ready(broken), kit.Ready(sliptest.Scenario(""))}
+		return []*engine.Scenario{kit.Ready(violated), kit.Ready(sliptest.Scenario(""))}
 	}
 	const mistakes = `(?s)broken: Title is empty.*\n.*the action crash has no events.*\n.*setup other: `
 	for _, c := range []struct {

@@ -38,7 +38,7 @@ func TestDiffModel(t *testing.T) {
 	if err := os.WriteFile(changed, []byte(is), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	out := mustRun(t, exitBroken, "diff-model", old, changed)
+	out := mustRun(t, exitViolated, "diff-model", old, changed)
 	for _, line := range []string{
 		"hdds-13086 verdict, patched one-at-a-time: holds → broken after 7 events",
 		"hdds-13086 count, turns: 119 states, 222 transitions, depth 12 → 120 states, 222 transitions, depth 12",
@@ -54,7 +54,7 @@ func TestDiffModel(t *testing.T) {
 	if n := strings.Count(out, "\n"); n != 6 {
 		t.Errorf("diff-model prints %d differences, want 6:\n%s", n, out)
 	}
-	if out := mustRun(t, exitBroken, "diff-model", old, changed, "--json"); !strings.Contains(out, `{"scenario":"hdds-13086","what":"verdict","of":"patched one-at-a-time","before":"holds","after":"broken after 7 events"}`) {
+	if out := mustRun(t, exitViolated, "diff-model", old, changed, "--json"); !strings.Contains(out, `{"scenario":"hdds-13086","what":"verdict","of":"patched one-at-a-time","before":"holds","after":"broken after 7 events"}`) {
 		t.Errorf("diff-model --json: want the change of patched one-at-a-time from holds to broken after 7 events in\n%s", out)
 	}
 	wantUsageErrors(t, map[string]string{

@@ -41,10 +41,10 @@ func stepLink(t *testing.T, args ...string) string {
 // TestStepFile checks that step replays each export format, and warns where the replay differs
 // from the file.
 func TestStepFile(t *testing.T) {
-	want := mustRun(t, exitBroken, "step", "hdds-16810", "-p", "report")
+	want := mustRun(t, exitViolated, "step", "hdds-16810", "-p", "report")
 	for _, format := range []string{"text", "json", "itf"} {
 		name := writeTempFile(t, runViz("export", "hdds-16810", "-p", "report", "--format", format).stdout)
-		got := mustRun(t, exitBroken, "step", "-f", name)
+		got := mustRun(t, exitViolated, "step", "-f", name)
 		if steps, _, _ := strings.Cut(want, "\n\n/s/"); !strings.HasPrefix(got, steps) {
 			t.Errorf("from %s the run is\n%s\nwant it to start with\n%s", format, got, steps)
 		}

@@ -31,7 +31,7 @@ func TestModelPanic(t *testing.T) {
 		{enginetest.PropertyFails, "check hdds-1", exitPanic, "viz: this model failed: hdds-1, the property together" + where},
 		{enginetest.EffectFails, "check hdds-1 --all", exitPanic, "viz: this model failed: hdds-1, the effect of a1" + where},
 		{enginetest.EffectFails, "check /s/hdds-1?e=a1 --from", exitPanic, "viz: this model failed: hdds-1, the effect of a1" + where},
-		{enginetest.NoFault, "check hdds-1", exitBroken, ""},
+		{enginetest.NoFault, "check hdds-1", exitViolated, ""},
 		{enginetest.GuardFails, "step /s/hdds-1?e=a1.a2", exitPanic, "viz: this model failed: the guard of a1" + where},
 		{enginetest.ViewFails, "step /s/hdds-1?e=a1.a2", exitPanic, "viz: this model failed: the view" + where},
 		{enginetest.PropertyFails, "step /s/hdds-1?e=a1.a2", exitPanic, "viz: this model failed: the property together" + where},

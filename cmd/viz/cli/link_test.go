@@ -95,7 +95,7 @@ func TestLinkBeforeItsEnd(t *testing.T) {
 			t.Errorf("then %q: the text lacks %q:\n%s", c.events, c.text, out)
 		}
 	}
-	runStepJSON(t, exitBroken, link, "a2.a2.a2")
+	runStepJSON(t, exitViolated, link, "a2.a2.a2")
 }
 
 // TestChoicesOverride checks that --setup and --set override the setup of a link or preset, and
@@ -118,7 +118,7 @@ func TestChoicesOverride(t *testing.T) {
 			t.Errorf("%s: the link is %s, not %s", c.args, s.Link, want)
 		}
 	}
-	s := runStepJSON(t, exitBroken, "hdds-17458", "-p", "as-run", "--set", "pause=off")
+	s := runStepJSON(t, exitViolated, "hdds-17458", "-p", "as-run", "--set", "pause=off")
 	if s.Setup["pause"] != "off" {
 		t.Errorf("as-run with pause=off: pause is %q, want \"off\"", s.Setup["pause"])
 	}
@@ -161,8 +161,8 @@ func TestStaleLink(t *testing.T) {
 			}
 		}
 	}
-	if r := runViz("step", "/s/hdds-17458?p=report&d=0000"); r.code != exitBroken || !isLine(r.stderr) {
-		t.Errorf("a stale link to a violation ends with %d and says %q, want %d and one line", r.code, r.stderr, exitBroken)
+	if r := runViz("step", "/s/hdds-17458?p=report&d=0000"); r.code != exitViolated || !isLine(r.stderr) {
+		t.Errorf("a stale link to a violation ends with %d and says %q, want %d and one line", r.code, r.stderr, exitViolated)
 	}
 	if r := runViz("step", "/s/hdds-17458?p=report&m=99", "zz"); r.code != exitUsage || !isLine(r.stderr) {
 		t.Errorf("a stale link with an unknown event ends with %d and says %q, want %d and one line", r.code, r.stderr, exitUsage)

@@ -28,7 +28,7 @@ func listCommand(p *app.Program) *cobra.Command {
 				return err
 			}
 			for i, s := range selected {
-				w, err := walkthroughJSON(s)
+				w, err := newWalkthroughJSON(s)
 				if err != nil {
 					return err
 				}
@@ -48,27 +48,27 @@ func listCommand(p *app.Program) *cobra.Command {
 // scenarioListing is the output of list for one report.
 type scenarioListing struct {
 	*engine.Scenario
-	walk     *walkJSON // nil: the report has no walkthrough
-	base     string    // prefix of links
-	detailed bool      // also list switches, setups, presets and events
+	walkthrough *walkthroughJSON // nil: the report has no walkthrough
+	base        string           // prefix of links
+	detailed    bool             // also list switches, setups, presets and events
 }
 
 // scenarioJSON is the JSON output of viz list for one report.
 type scenarioJSON struct {
-	Scenario  string             `json:"scenario" says:"ID of the report"`
-	Issue     string             `json:"issue" says:"issue key in the project's tracker"`
-	Title     string             `json:"title" says:"title of the report"`
-	Impact    string             `json:"impact" says:"how the bug affects users, in a sentence"`
-	Standing  string             `json:"standing" says:"the commit at which the bug is open, or the commit, date and release of its fix"`
-	Revision  int                `json:"revision" says:"revision of the model; it changes when an old link would show a different state"`
-	Switches  []engine.Switch    `json:"switches"`
-	Settings  []engine.Switch    `json:"settings"`
-	Setups    []setupJSON        `json:"setups"`
-	Presets   []presetJSON       `json:"presets"`
-	Events    []engine.EventInfo `json:"events"`
-	LeavesOut []string           `json:"leavesOut" says:"what the model leaves out, one sentence per item"`
-	Walk      *walkJSON          `json:"walkthrough"` // null when it has none
-	System    string             `json:"system" says:"the software that has the bug"`
+	Scenario    string             `json:"scenario" says:"ID of the report"`
+	Issue       string             `json:"issue" says:"issue key in the project's tracker"`
+	Title       string             `json:"title" says:"title of the report"`
+	Impact      string             `json:"impact" says:"how the bug affects users, in a sentence"`
+	Standing    string             `json:"standing" says:"the commit at which the bug is open, or the commit, date and release of its fix"`
+	Revision    int                `json:"revision" says:"revision of the model; it changes when an old link would show a different state"`
+	Switches    []engine.Switch    `json:"switches"`
+	Settings    []engine.Switch    `json:"settings"`
+	Setups      []setupJSON        `json:"setups"`
+	Presets     []presetJSON       `json:"presets"`
+	Events      []engine.EventInfo `json:"events"`
+	LeavesOut   []string           `json:"leavesOut" says:"what the model leaves out, one sentence per item"`
+	Walkthrough *walkthroughJSON   `json:"walkthrough"` // null when it has none
+	System      string             `json:"system" says:"the software that has the bug"`
 }
 
 type setupJSON struct {
@@ -86,7 +86,7 @@ type presetJSON struct {
 	Ours      bool          `json:"ours" says:"true if the run is our own finding, not taken from the report"`
 }
 
-type walkJSON struct {
+type walkthroughJSON struct {
 	Link      string   `json:"link" says:"path of the walkthrough's first chapter"`
 	Title     string   `json:"title" says:"title of the walkthrough"`
 	Chapters  []string `json:"chapters" says:"chapter titles"`
@@ -95,9 +95,9 @@ type walkJSON struct {
 	ForMaintainers int `json:"-"` // the number of chapters for maintainers, which only the text has
 }
 
-// walkthroughJSON returns the link, title and chapters of a scenario's walkthrough, or nil if it
+// newWalkthroughJSON returns the link, title and chapters of a scenario's walkthrough, or nil if it
 // has none.
-func walkthroughJSON(s *engine.Scenario) (*walkJSON, error) {
+func newWalkthroughJSON(s *engine.Scenario) (*walkthroughJSON, error) {
 	if !walkthrough.Has(s) {
 		return nil, nil
 	}
@@ -105,7 +105,7 @@ func walkthroughJSON(s *engine.Scenario) (*walkJSON, error) {
 	if err != nil {
 		return nil, err
 	}
-	j := &walkJSON{
+	j := &walkthroughJSON{
 		Link:      address.Chapter{Scenario: s, Name: w.Abouts[0].Name}.String(),
 		Title:     w.Title,
 		Chapters:  w.Chapters,
@@ -121,20 +121,20 @@ func walkthroughJSON(s *engine.Scenario) (*walkJSON, error) {
 
 func (l scenarioListing) JSON() any {
 	j := scenarioJSON{
-		Scenario:  l.ID,
-		Issue:     l.Issue,
-		System:    systems.Of(l.Scenario).Name,
-		Title:     l.Title,
-		Impact:    l.Impact,
-		Standing:  systems.Standing(l.Scenario),
-		Revision:  l.Revision,
-		Switches:  runjson.Some(l.Switches),
-		Settings:  runjson.Some(l.Settings),
-		Setups:    []setupJSON{},
-		Presets:   []presetJSON{},
-		Events:    l.Default().Machine().Events(),
-		LeavesOut: runjson.Some(l.LeavesOut),
-		Walk:      l.walk,
+		Scenario:    l.ID,
+		Issue:       l.Issue,
+		System:      systems.Of(l.Scenario).Name,
+		Title:       l.Title,
+		Impact:      l.Impact,
+		Standing:    systems.Standing(l.Scenario),
+		Revision:    l.Revision,
+		Switches:    runjson.Some(l.Switches),
+		Settings:    runjson.Some(l.Settings),
+		Setups:      []setupJSON{},
+		Presets:     []presetJSON{},
+		Events:      l.Default().Machine().Events(),
+		LeavesOut:   runjson.Some(l.LeavesOut),
+		Walkthrough: l.walkthrough,
 	}
 	for _, n := range l.Setups {
 		setup, _ := l.Named(n.Name)
@@ -156,18 +156,18 @@ func (l scenarioListing) Text() string {
 		out.WriteLine("  ", l.Impact)
 	}
 	out.WriteLine("  ", systems.Standing(l.Scenario))
-	if l.walk != nil {
-		if extra := l.walk.ForMaintainers; extra > 0 { // the pages count only the main chapters
-			out.WriteLine(fmt.Sprintf("  chapters: %d main, and %d for maintainers", len(l.walk.Chapters)-extra, extra))
+	if l.walkthrough != nil {
+		if extra := l.walkthrough.ForMaintainers; extra > 0 { // the pages count only the main chapters
+			out.WriteLine(fmt.Sprintf("  chapters: %d main, and %d for maintainers", len(l.walkthrough.Chapters)-extra, extra))
 		}
-		out.WriteLine("  walkthrough: ", sentences.Count(len(l.walk.Chapters), "chapter", "chapters"), ", ",
-			sentences.Count(l.walk.Questions, "question", "questions"), "  ", l.base, l.walk.Link)
+		out.WriteLine("  walkthrough: ", sentences.Count(len(l.walkthrough.Chapters), "chapter", "chapters"), ", ",
+			sentences.Count(l.walkthrough.Questions, "question", "questions"), "  ", l.base, l.walkthrough.Link)
 	}
 	if !l.detailed {
 		return out.String()
 	}
-	if l.walk != nil {
-		for i, title := range l.walk.Chapters {
+	if l.walkthrough != nil {
+		for i, title := range l.walkthrough.Chapters {
 			out.WriteLine(fmt.Sprintf("    %2d  %s", i+1, title))
 		}
 	}

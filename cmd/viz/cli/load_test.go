@@ -23,8 +23,8 @@ func TestLoad(t *testing.T) {
 	if err := json.Unmarshal([]byte(out), &j); err != nil {
 		t.Fatal(err)
 	}
-	if j.Rooms != 2 {
-		t.Errorf("the number of rooms is %v, want 2", j.Rooms)
+	if j.Classrooms != 2 {
+		t.Errorf("the number of rooms is %v, want 2", j.Classrooms)
 	}
 	if j.Followers != 3 {
 		t.Errorf("the number of followers is %v, want 3", j.Followers)

@@ -28,11 +28,11 @@ const testTimeout = 2 * time.Minute
 
 // The exit codes are released, so the tests have their own copy.
 const (
-	exitOK      = 0
-	exitBroken  = 1
-	exitUsage   = 2
-	exitUnknown = 3
-	exitPanic   = 4
+	exitOK       = 0
+	exitViolated = 1
+	exitUsage    = 2
+	exitUnknown  = 3
+	exitPanic    = 4
 )
 
 // commandResult is what one command line did.
@@ -260,13 +260,13 @@ func TestHelpShowsNoValueForASwitch(t *testing.T) {
 }
 
 func TestFlagsAnywhere(t *testing.T) {
-	want := mustRun(t, exitBroken, "step", "hdds-17458", "--preset", "report", "--json", "--base", "http://x/")
+	want := mustRun(t, exitViolated, "step", "hdds-17458", "--preset", "report", "--json", "--base", "http://x/")
 	for _, args := range []string{
 		"--json --base http://x step hdds-17458 -p report",
 		"-p report --json step --base=http://x/ hdds-17458",
 		"step --json -p report --base http://x hdds-17458",
 	} {
-		if got := mustRun(t, exitBroken, strings.Fields(args)...); got != want {
+		if got := mustRun(t, exitViolated, strings.Fields(args)...); got != want {
 			t.Errorf("viz %s printed\n%s, not\n%s", args, got, want)
 		}
 	}

@@ -77,7 +77,7 @@ func testMatchAnswers(t *testing.T, p portion) {
 			args:    slices.Concat([]string{"hdds-17458", "--setup", "patched"}, logs, audits),
 			answer:  "bug",
 			verdict: "none",
-			code:    exitBroken,
+			code:    exitViolated,
 			says:    "✕ om2 om2-audit.log:3 is not explained",
 		},
 		{

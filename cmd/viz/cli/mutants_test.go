@@ -34,8 +34,8 @@ property together  fails in shipped
 	if code, stdout, stderr := run(notes, "hdds-1"); code != exitOK || stdout != want || stderr != "" {
 		t.Errorf("mutants: exit code %d, stderr %q and stdout\n%s\nwant 0, nothing and\n%s", code, stderr, stdout, want)
 	}
-	if code, _, _ := run("setup shipped\n"); code != exitBroken {
-		t.Errorf("without reasons the code is %d, want %d", code, exitBroken)
+	if code, _, _ := run("setup shipped\n"); code != exitViolated {
+		t.Errorf("without reasons the code is %d, want %d", code, exitViolated)
 	}
 	code, stdout, _ := run(notes, "--json")
 	if first, _, _ := strings.Cut(stdout, "\n"); code != exitOK ||

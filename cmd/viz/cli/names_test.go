@@ -44,7 +44,7 @@ func TestStrayArgument(t *testing.T) {
 // TestReplayEndsWithVerdictAndLink checks the last lines of a replay, also with events ahead.
 func TestReplayEndsWithVerdictAndLink(t *testing.T) {
 	for _, start := range []string{"/s/hdds-17458?p=report", "/s/hdds-17458?p=report&k=15"} {
-		lines := strings.Split(strings.TrimSpace(mustRun(t, exitBroken, "step", start)), "\n")
+		lines := strings.Split(strings.TrimSpace(mustRun(t, exitViolated, "step", start)), "\n")
 		last := lines[max(0, slices.IndexFunc(lines, func(l string) bool { return strings.HasPrefix(l, "status: ") })):]
 		if want := "status: violated at step 15"; !strings.HasPrefix(last[0], want) {
 			t.Fatalf("%s ends with %q, want a line that starts with %q", start, last, want)
@@ -60,7 +60,7 @@ func TestReplayEndsWithVerdictAndLink(t *testing.T) {
 
 // TestSharedRunIsPrintedOnce checks that rules which break in the same run share its steps.
 func TestSharedRunIsPrintedOnce(t *testing.T) {
-	text := mustRun(t, exitBroken, "check", "hdds-16810")
+	text := mustRun(t, exitViolated, "check", "hdds-16810")
 	seen := map[string]bool{}
 	for line := range strings.Lines(text) {
 		if strings.HasPrefix(line, "/s/") && seen[line] {

@@ -30,16 +30,16 @@ func TestOutlookHasStampedLink(t *testing.T) {
 	var step struct {
 		Outlook struct{ Link, StampedLink string }
 	}
-	var harm struct{ Link string }
+	var failure struct{ Link string }
 	if err := json.Unmarshal([]byte(mustRun(t, exitOK, "step", "hdds-17458", "a1", "--json")), &step); err != nil {
 		t.Fatal(err)
 	}
-	atFailure := mustRun(t, exitBroken, "step", step.Outlook.Link, "--json")
-	if err := json.Unmarshal([]byte(atFailure), &harm); err != nil {
+	atFailure := mustRun(t, exitViolated, "step", step.Outlook.Link, "--json")
+	if err := json.Unmarshal([]byte(atFailure), &failure); err != nil {
 		t.Fatalf("decoding the output of step %s: %v", step.Outlook.Link, err)
 	}
-	if harm.Link != step.Outlook.StampedLink {
-		t.Errorf("the failure has the link %s, want the outlook's stamped link %s", harm.Link, step.Outlook.StampedLink)
+	if failure.Link != step.Outlook.StampedLink {
+		t.Errorf("the failure has the link %s, want the outlook's stamped link %s", failure.Link, step.Outlook.StampedLink)
 	}
 }
 
@@ -55,7 +55,7 @@ func TestOutlookInTerminal(t *testing.T) {
 	if !o.Shortest {
 		t.Error("the outlook's counterexample is not marked as the shortest, want it marked")
 	}
-	atFailure := judgementOf(t, mustRun(t, exitBroken, "step", o.Link, "--json")).Outlook
+	atFailure := judgementOf(t, mustRun(t, exitViolated, "step", o.Link, "--json")).Outlook
 	if atFailure.Harm != "done" {
 		t.Errorf("at the end of the counterexample, the outlook is %q, want \"done\"", atFailure.Harm)
 	}

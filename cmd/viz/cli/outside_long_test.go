@@ -54,9 +54,9 @@ func TestLargeOutsideModule(t *testing.T) {
 	wantParts(t, "the output of the copied tests", lacks, "to finish the draft: it has no stories")
 	binary := filepath.Join(t.TempDir(), "mine.exe")
 	run(0, "go", "build", "-ldflags=-s -w", "-o", binary)
-	wantLines(t, run(exitBroken, binary, "check", "two-phase-commit"), "failed: durable")
+	wantLines(t, run(exitViolated, binary, "check", "two-phase-commit"), "failed: durable")
 	run(exitOK, binary, "check", "two-phase-commit", "--setup", "patched")
-	run(exitBroken, binary, "step", "hdds-8", "-p", "report")
+	run(exitViolated, binary, "step", "hdds-8", "-p", "report")
 	wantLines(t, run(exitOK, binary, "step", "two-phase-commit", "w1"), "1  w1  n1 receives the write")
 	wantLines(t, run(exitOK, binary, "list"), "  not looked up in two-phase-commit yet", "  not looked up in Ozone yet")
 	if out := run(exitUsage, binary, "step", "two-phase-commit", "-p", "none"); !strings.Contains(out, "mine.exe list two-phase-commit") {

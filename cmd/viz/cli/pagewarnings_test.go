@@ -43,7 +43,7 @@ func TestCheckListsFailuresOfCheckTable(t *testing.T) {
 	if m == nil || !strings.HasPrefix(lastLine(text), checkPasses) {
 		t.Fatalf("the failure with three terms is missing, or the conclusion is not last:\n%s", text)
 	}
-	if again := mustRun(t, exitBroken, "check", "hdds-17579", "--set", m[1]); !strings.Contains(lastLine(again), m[2]) {
+	if again := mustRun(t, exitViolated, "check", "hdds-17579", "--set", m[1]); !strings.Contains(lastLine(again), m[2]) {
 		t.Errorf("--set %s ends with %q, want a violation of %s", m[1], lastLine(again), m[2])
 	}
 }

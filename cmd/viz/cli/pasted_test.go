@@ -40,7 +40,7 @@ func TestStepTextAroundBoxes(t *testing.T) {
 		},
 		{
 			link: strings.Replace(crashedRun, "v=om1.wait.om2.wait.crash.on", "v=crash.on&w=om1.wait.om2.wait.crash.on", 1),
-			exit: exitBroken,
+			exit: exitViolated,
 			has:  []string{"waits for om2 to restart"},
 			not:  []string{": ✓"},
 		},
@@ -52,19 +52,19 @@ func TestStepTextAroundBoxes(t *testing.T) {
 		},
 		{
 			link: "/s/hdds-16810?v=damage.on&e=dm2-10-x&p=converges",
-			exit: exitBroken,
+			exit: exitViolated,
 			has:  []string{"step 20, disk damage", "\nPatched: ✕ Not this bug"},
 			not:  []string{"false BCSID", "exit status"},
 		},
 		{
 			link: "/s/hdds-16810?p=report",
-			exit: exitBroken,
+			exit: exitViolated,
 			has:  []string{"false BCSID"},
 			not:  []string{"exit status"},
 		},
 		{
 			link: "/s/hdds-17579?p=control-drained",
-			exit: exitBroken,
+			exit: exitViolated,
 			has:  []string{"The exit status is 1 because step 10 violates"},
 		},
 		{

@@ -50,7 +50,7 @@ func TestSetupKeepsOtherSettings(t *testing.T) {
 		if diff := cmp.Diff(setupOf(t, link+" --set *=patched"), setupOf(t, link+" --setup patched")); diff != "" {
 			t.Errorf("%s: --setup patched changes more than the versions (-want +got):\n%s", link, diff)
 		}
-		if s := runStepJSON(t, exitBroken, link, "--setup", "patched"); s.Status != "violated" {
+		if s := runStepJSON(t, exitViolated, link, "--setup", "patched"); s.Status != "violated" {
 			t.Errorf("%s --setup patched has the status %q, want \"violated\"", link, s.Status)
 		}
 	}

@@ -14,12 +14,12 @@ import (
 // still searches by itself.
 type sharedSearches struct {
 	analysis.Source
-	decided   []*analysis.ExtendedRun
-	sightings map[analysis.OutlookQuery]*analysis.OutlookResult
+	decided  []*analysis.ExtendedRun
+	outlooks map[analysis.OutlookQuery]*analysis.OutlookResult
 }
 
 func newSharedSearches(t *testing.T) *sharedSearches {
-	return &sharedSearches{Source: analysis.Searching(t.Context()), sightings: map[analysis.OutlookQuery]*analysis.OutlookResult{}}
+	return &sharedSearches{Source: analysis.Searching(t.Context()), outlooks: map[analysis.OutlookQuery]*analysis.OutlookResult{}}
 }
 
 func (s *sharedSearches) Decide(f *analysis.ExtendedRun) *analysis.ExtendedRun {
@@ -34,10 +34,10 @@ func (s *sharedSearches) Decide(f *analysis.ExtendedRun) *analysis.ExtendedRun {
 }
 
 func (s *sharedSearches) LookAhead(l analysis.OutlookQuery) *analysis.OutlookResult {
-	if s.sightings[l] == nil {
-		s.sightings[l] = s.Source.LookAhead(l)
+	if s.outlooks[l] == nil {
+		s.outlooks[l] = s.Source.LookAhead(l)
 	}
-	return s.sightings[l]
+	return s.outlooks[l]
 }
 
 // runViz runs a command with these searches.

@@ -144,10 +144,10 @@ func (c statusCase) outputs(t *testing.T, nth int) map[string]string {
 	all := map[string]string{"page as JSON": get(link, "application/json"), "page": get(link, "text/html")}
 	stepCode := exitOK
 	if strings.Contains(all["page as JSON"], `"now":"decided"`) {
-		stepCode = exitBroken // an inevitable failure, even if no property is violated yet
+		stepCode = exitViolated // an inevitable failure, even if no property is violated yet
 	}
 	if c.want == analysis.Violated {
-		stepCode = exitBroken
+		stepCode = exitViolated
 		shows := func(sign string) bool { return strings.Contains(all["page"], sign) }
 		// A defect or failure that has passed is only on the timeline.
 		signs := []string{`"verdict bad`, `"verdict warn`, `<path class="broken"`, "key-event is-cause"}

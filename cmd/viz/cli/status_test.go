@@ -22,7 +22,7 @@ func TestExportedComparisonLinksToItsState(t *testing.T) {
 	out := mustRun(t, exitOK, "export", "/s/hdds-17458?k=15&w=patched&p=report")
 	_, rest, _ := strings.Cut(out, "link: ")
 	link, _, _ := strings.Cut(rest, "\n")
-	mustRun(t, exitBroken, "step", link)
+	mustRun(t, exitViolated, "step", link)
 }
 
 func TestCheckGivesNoVerdictOnLog(t *testing.T) {

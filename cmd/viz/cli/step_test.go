@@ -99,8 +99,8 @@ func stepCodes(s stepOutput) string {
 // before its DeleteBucket, om2 does not.
 const reportEvents = "a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2"
 
-func TestReportBreaks(t *testing.T) {
-	s := runStepJSON(t, exitBroken, "hdds-17458", "-p", "report")
+func TestReportFails(t *testing.T) {
+	s := runStepJSON(t, exitViolated, "hdds-17458", "-p", "report")
 	wantCells(t, s,
 		"om1/answer/4=OK", "om1/volume/used-namespace=0", "om1/bucket/b=absent",
 		"om2/answer/4=CONTAINS_SNAPSHOT", "om2/volume/used-namespace=1", "om2/bucket/b=present")
@@ -310,7 +310,7 @@ func TestStepKeyOrder(t *testing.T) {
 	}
 }
 
-func TestRuleSaysWhereItDoesNotApply(t *testing.T) {
+func TestPropertySaysWhereItDoesNotApply(t *testing.T) {
 	says := regexp.MustCompile(`– one-failure-tolerated .*does not apply`)
 	for setup, want := range map[string]bool{"patched": true, "add-always-crash": false} {
 		out := runViz("step", "hdds-16832", "--setup", setup).stdout
@@ -324,8 +324,8 @@ func TestRuleSaysWhereItDoesNotApply(t *testing.T) {
 func TestPresetIsIgnoredWithFile(t *testing.T) {
 	const file = "../../../engine/recorded/testdata/drawn/bag.out"
 	r := runViz("step", file, "-p", "nonsense")
-	if r.code != exitBroken || r.stdout != runViz("step", file).stdout || !strings.Contains(r.stderr, "-p is ignored") {
+	if r.code != exitViolated || r.stdout != runViz("step", file).stdout || !strings.Contains(r.stderr, "-p is ignored") {
 		t.Errorf("step FILE -p nonsense: exit code %d and stderr %q, want %d, the same run as without -p, and \"-p is ignored\"",
-			r.code, r.stderr, exitBroken)
+			r.code, r.stderr, exitViolated)
 	}
 }

@@ -30,12 +30,12 @@ func TestExitStatusOfStep(t *testing.T) {
 		{
 			name: "a property is violated",
 			args: "hdds-17458 -p report",
-			want: result{Code: exitBroken, Status: "violated", Kind: "fails", End: "harm"},
+			want: result{Code: exitViolated, Status: "violated", Kind: "fails", End: "harm"},
 		},
 		{
 			name: "a failure is inevitable",
 			args: "hdds-13086 -p patched",
-			want: result{Code: exitBroken, Status: "clean", Kind: "fails", End: "harm"},
+			want: result{Code: exitViolated, Status: "clean", Kind: "fails", End: "harm"},
 		},
 		{
 			name: "only the tail fails",
@@ -65,7 +65,7 @@ func TestExitStatusOfStep(t *testing.T) {
 		{
 			name: "a violation counts more than an impossible event",
 			args: "hdds-17458 -p report f1",
-			want: result{Code: exitBroken, Status: "violated", Kind: "fails", End: "harm"},
+			want: result{Code: exitViolated, Status: "violated", Kind: "fails", End: "harm"},
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -165,7 +165,7 @@ func TestCutTraceBlamesNoStep(t *testing.T) {
 	} {
 		file := writeLogFile(t, c.name, string(c.content))
 		r := runViz("step", file, "--json")
-		wantExit(t, c.name, r, exitBroken)
+		wantExit(t, c.name, r, exitViolated)
 		var s stepOutput
 		if err := json.Unmarshal([]byte(r.stdout), &s); err != nil {
 			t.Fatal(err)
@@ -188,6 +188,6 @@ func TestCutTraceBlamesNoStep(t *testing.T) {
 
 func TestPassingTraceHidesNoLaterViolation(t *testing.T) {
 	const twoRuns = "../../../engine/recorded/testdata/misread/two-quint-runs.txt"
-	mustRun(t, exitBroken, "step", twoRuns)
+	mustRun(t, exitViolated, "step", twoRuns)
 	mustRun(t, exitOK, "step", twoRuns, "--trace", "1")
 }

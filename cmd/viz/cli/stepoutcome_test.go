@@ -7,7 +7,7 @@ import (
 )
 
 func TestStepNamesKnownLimitation(t *testing.T) {
-	wantParts(t, "a known limitation", mustRun(t, exitBroken, "step", "hdds-16832", "-p", "limit-waiting"), ": -p limit-waiting\n")
+	wantParts(t, "a known limitation", mustRun(t, exitViolated, "step", "hdds-16832", "-p", "limit-waiting"), ": -p limit-waiting\n")
 }
 
 func TestOutcomeInJSON(t *testing.T) {
@@ -18,7 +18,7 @@ func TestOutcomeInJSON(t *testing.T) {
 		Outcome outcome
 		Second  struct{ Outcome outcome }
 	}
-	if err := json.Unmarshal([]byte(mustRun(t, exitBroken, "step", link, "--json")), &step); err != nil {
+	if err := json.Unmarshal([]byte(mustRun(t, exitViolated, "step", link, "--json")), &step); err != nil {
 		t.Fatal(err)
 	}
 	if err := json.Unmarshal([]byte(mustRun(t, 0, "export", link, "--format", "json")), &file); err != nil {
@@ -39,7 +39,7 @@ func TestOutcomeInJSON(t *testing.T) {
 	}
 }
 
-func TestExportsOfAKnownLimitStateItsHarm(t *testing.T) {
+func TestExportsOfAKnownLimitStateItsFailure(t *testing.T) {
 	for _, format := range []string{"text", "markdown", "jira", "mermaid", "html"} {
 		out := mustRun(t, 0, "export", "hdds-16832", "-p", "limit-waiting", "--format", format)
 		if want := "nothing commits any more"; !strings.Contains(out, want) {

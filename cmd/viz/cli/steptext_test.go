@@ -6,7 +6,7 @@ import (
 )
 
 func TestStepText(t *testing.T) {
-	out := mustRun(t, exitBroken, "step", "hdds-17458", "-p", "report")
+	out := mustRun(t, exitViolated, "step", "hdds-17458", "-p", "report")
 	wantLines(t, out,
 		" 1  a1  om1 applies entry 1: CreateSnapshot s1",
 		"      + om1/log/1 applied",
@@ -28,7 +28,7 @@ func TestStepText(t *testing.T) {
 	if want := "hdds-17458 · setup shipped"; lines[0] != want {
 		t.Errorf("the first line is %q, not %q", lines[0], want)
 	}
-	if want := runStepJSON(t, exitBroken, "hdds-17458", "-p", "report").Link; lines[len(lines)-2] != want {
+	if want := runStepJSON(t, exitViolated, "hdds-17458", "-p", "report").Link; lines[len(lines)-2] != want {
 		t.Errorf("the last line is %q, not %q", lines[len(lines)-2], want)
 	}
 	for i, line := range lines {
@@ -43,7 +43,7 @@ func TestStepText(t *testing.T) {
 
 // TestStepTextAligns checks that each value of a replica begins below the replica's name.
 func TestStepTextAligns(t *testing.T) {
-	out := mustRun(t, exitBroken, "step", "hdds-17458", "-p", "report")
+	out := mustRun(t, exitViolated, "step", "hdds-17458", "-p", "report")
 	_, table, _ := strings.Cut(out, "\n  om  ")
 	table, _, _ = strings.Cut("  om  "+table, "\n\n")
 	lines := strings.Split(table, "\n")
@@ -62,7 +62,7 @@ func TestStepTextAligns(t *testing.T) {
 }
 
 func TestStepTextOfUnnamedSetup(t *testing.T) {
-	out := mustRun(t, exitBroken, "step", "hdds-17458", "-p", "install")
+	out := mustRun(t, exitViolated, "step", "hdds-17458", "-p", "install")
 	wantLines(t, out, "hdds-17458 · install=on", "      ✓ state-agreement holds again")
 	out = mustRun(t, exitOK, "step", "hdds-17458", "a1")
 	wantLines(t, out,

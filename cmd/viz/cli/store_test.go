@@ -48,8 +48,8 @@ func TestStoreCommands(t *testing.T) {
 	if err := os.WriteFile(file, data, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	wantLines(t, mustRun(t, exitBroken, "store", "check", "--data", dir), "short links  1", "damaged  1", "What is damaged is not shown to anybody; the next start of the server sets it aside.")
-	got := mustRun(t, exitBroken, "store", "check", "--json", "--data", dir)
+	wantLines(t, mustRun(t, exitViolated, "store", "check", "--data", dir), "short links  1", "damaged  1", "What is damaged is not shown to anybody; the next start of the server sets it aside.")
+	got := mustRun(t, exitViolated, "store", "check", "--json", "--data", dir)
 	want := fmt.Sprintf(`{"folder":%q,"whole":1,"expired":0,"damaged":1,"unfinished":0,"lost":false,"files":0,"damagedFiles":0}`+"\n", dir)
 	if got != want {
 		t.Errorf("store check --json prints %s, not %s", got, want)
@@ -65,11 +65,11 @@ func TestStoreCommands(t *testing.T) {
 	if err := os.WriteFile(opened, []byte("no archive"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	wantLines(t, mustRun(t, exitBroken, "store", "check", "--data", dir), "opened files  0", "damaged  1", "Opened files that cannot be read any more: 1. Take them from a backup, or open them again.")
+	wantLines(t, mustRun(t, exitViolated, "store", "check", "--data", dir), "opened files  0", "damaged  1", "Opened files that cannot be read any more: 1. Take them from a backup, or open them again.")
 	if err := os.Truncate(file, 0); err != nil {
 		t.Fatal(err)
 	}
-	wantLines(t, mustRun(t, exitBroken, "store", "check", "--data", dir), "short links  0", "There was a store in this folder, and its file has nothing of it: all links are lost. Put a backup in its place if there is one.")
+	wantLines(t, mustRun(t, exitViolated, "store", "check", "--data", dir), "short links  0", "There was a store in this folder, and its file has nothing of it: all links are lost. Put a backup in its place if there is one.")
 }
 
 func TestStoreErrors(t *testing.T) {

@@ -74,8 +74,8 @@ func TestStepRepeatsUntrustedProof(t *testing.T) {
 		s.VerdictsAreCurrent = c.isCurrent
 		var step struct{ Outlook runjson.Outlook }
 		r := runProgram(t, s, "step tree --json")
-		if err := json.Unmarshal([]byte(r.stdout), &step); err != nil || step.Outlook.Harm != c.want {
-			t.Errorf("%s: the outlook is %q, want %q: %s", name, step.Outlook.Harm, c.want, r.stderr)
+		if err := json.Unmarshal([]byte(r.stdout), &step); err != nil || step.Outlook.Failure != c.want {
+			t.Errorf("%s: the outlook is %q, want %q: %s", name, step.Outlook.Failure, c.want, r.stderr)
 		}
 		lines := regexp.MustCompile(`(?m)^(Unpatched:|. ends) .*\n`).FindAllString(runProgram(t, s, "step tree").stdout, -1)
 		text := strings.Join(lines, "")

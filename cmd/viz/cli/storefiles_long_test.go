@@ -35,7 +35,7 @@ func TestStoreCommandsWithNATS(t *testing.T) {
 	if _, err := shared.PutLink(t.Context(), store.Link{Address: "/s/file-" + hash}); err != nil {
 		t.Fatal(err)
 	}
-	wantLines(t, mustRun(t, exitBroken, "store", "check"), "short links  1", "Short links lead to files that the store lacks: "+hash+".")
+	wantLines(t, mustRun(t, exitViolated, "store", "check"), "short links  1", "Short links lead to files that the store lacks: "+hash+".")
 	mustRun(t, exitOK, "store", "files", "--remove", hash)
 	mustRun(t, exitOK, "store", "check")
 }

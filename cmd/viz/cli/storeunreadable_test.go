@@ -46,7 +46,7 @@ func TestUnreadableStoredFile(t *testing.T) {
 		}
 
 		var r servecmd.StoreReport
-		err = json.Unmarshal([]byte(mustRun(t, exitBroken, "store", "check", "--json", "--data", dir)), &r)
+		err = json.Unmarshal([]byte(mustRun(t, exitViolated, "store", "check", "--json", "--data", dir)), &r)
 		if err != nil {
 			t.Fatalf("%s: decoding the output of store check: %v", reason, err)
 		}
@@ -61,7 +61,7 @@ func TestUnreadableStoredFile(t *testing.T) {
 			t.Errorf("%s: the unreadable file is %v, want %v", reason, unreadable.ID, c.hash)
 		}
 		wantParts(t, "the reason why the file is unreadable", unreadable.Reason, reason)
-		if text := mustRun(t, exitBroken, "store", "backup", filepath.Join(t.TempDir(), "copy"), "--data", dir); !strings.Contains(text, c.hash) {
+		if text := mustRun(t, exitViolated, "store", "backup", filepath.Join(t.TempDir(), "copy"), "--data", dir); !strings.Contains(text, c.hash) {
 			t.Errorf("%s: the backup does not name the file:\n%s", reason, text)
 		}
 		site := web.New(web.Config{Log: log, Store: db})

@@ -35,7 +35,7 @@ func describeSearchResult(r explore.Result) string {
 		return fmt.Sprintf("%s: all %s states checked.", never, explore.Number(r.States))
 	case r.Ended == explore.Cancelled:
 		return fmt.Sprintf("Stopped. Not found in %s.", explore.States(r.States))
-	case r.Bound == explore.BoundDepth:
+	case r.Limit == explore.DepthLimit:
 		return fmt.Sprintf("Not found within %s.", explore.Steps(r.Within))
 	}
 	return fmt.Sprintf("Not found in the first %s states.", formatStateCount(r.States))

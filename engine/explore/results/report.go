@@ -38,7 +38,7 @@ func ReportSetups(s *engine.Scenario) []engine.Setup {
 	if err != nil || s.FromFile() {
 		return nil
 	}
-	if base := compare.Baseline(setup); base.Relation == compare.Shipped {
+	if base := compare.Baseline(setup); base.Relation == compare.Unpatched {
 		setup = base.Setup
 	}
 	if patched := compare.Counterpart(setup); patched.Relation == compare.Patched {
@@ -69,7 +69,7 @@ func CheckReport(ctx context.Context, s *engine.Scenario) (string, error) {
 		if r.Ended == explore.Bounded {
 			r = explore.Simulate(ctx, m, explore.SimulationOptions{Runs: Runs, Seed: Seed, UsedUp: explore.UsedUp(setup)})
 		}
-		if r.Ended != explore.Exhausted && r.Bound != explore.BoundRuns {
+		if r.Ended != explore.Exhausted && r.Limit != explore.RunLimit {
 			return "", fmt.Errorf("setup %s: %s", setup.Words(), r.Summary())
 		}
 		writeResult(&b, s, reportBlockHeading(setup), r)

@@ -37,11 +37,11 @@ func TestReportSetupIsSearchedIfUndeclared(t *testing.T) {
 
 func TestReadSimulations(t *testing.T) {
 	s := hdds16804.Scenario()
-	shipped := results.ReportSetups(s)[0]
+	unpatched := results.ReportSetups(s)[0]
 	text := s.ReportVerdicts
-	r := results.ReadSimulations(s)[shipped]
+	r := results.ReadSimulations(s)[unpatched]
 	lost, _ := r.Answer("no-lost-command")
-	if _, searched := results.Read(s)[shipped]; searched {
+	if _, searched := results.Read(s)[unpatched]; searched {
 		t.Fatal("Read returns the simulated setup, want only searched setups")
 	}
 	if r.Complete {
@@ -59,7 +59,7 @@ func TestReadSimulations(t *testing.T) {
 		"threads=10":            "threads=2",
 	} {
 		s.ReportVerdicts = strings.Replace(text, old, edited, 1)
-		if _, ok := results.ReadSimulations(s)[shipped]; ok {
+		if _, ok := results.ReadSimulations(s)[unpatched]; ok {
 			t.Errorf("a result with %q in place of %q is read", edited, old)
 		}
 	}

@@ -62,11 +62,11 @@ func writeResult(b *strings.Builder, s *engine.Scenario, name string, r explore.
 // parseCounts returns a result without its answers.
 func parseCounts(counts string) (r explore.Result, err error) {
 	sim := &explore.Simulation{}
-	r = explore.Result{Ended: explore.Bounded, Bound: explore.BoundRuns, Within: -1, Simulation: sim}
+	r = explore.Result{Ended: explore.Bounded, Limit: explore.RunLimit, Within: -1, Simulation: sim}
 	if _, err = fmt.Sscanf(counts, simulationCounts, &sim.Runs, &sim.Steps, &r.Depth, &sim.Unsettled, &sim.Seed, &sim.MaxDepth); err == nil {
 		return r, nil
 	}
-	r = explore.Result{Ended: explore.Bounded, Bound: explore.BoundStates}
+	r = explore.Result{Ended: explore.Bounded, Limit: explore.StateLimit}
 	if _, err = fmt.Sscanf(counts, unfinishedCounts, &r.States, &r.Transitions, &r.Depth, &r.Within); err == nil {
 		return r, nil
 	}
@@ -142,7 +142,7 @@ func parseResult(u engine.Setup, lines []string) (explore.Result, error) {
 			Title:        v.Title,
 			Kind:         v.Kind,
 			Again:        v.Again,
-			Unpromised:   v.Unpromised,
+			Optional:     v.Optional,
 			Inapplicable: v.Inapplicable,
 			Loop:         -1,
 		}

@@ -27,15 +27,15 @@ func TestRead(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	shipped, _ := s.Named("shipped")
+	unpatched, _ := s.Named("shipped")
 	others := map[engine.Setup]explore.Result{}
 	for u, r := range found {
-		if u != shipped {
+		if u != unpatched {
 			others[u] = r
 		}
 	}
-	broken, _ := found[shipped].Answer("one-at-a-time")
-	schedule := s.Codes(broken.Schedule)
+	violated, _ := found[unpatched].Answer("one-at-a-time")
+	schedule := s.Codes(violated.Schedule)
 	for _, c := range []struct {
 		name, old, new string
 		want           map[engine.Setup]explore.Result

@@ -73,7 +73,7 @@ func newFollowUpColumn(patched engine.Setup, statement answertext.Statement) (co
 // before. Nodes that only other settings add get them too.
 func everywhere(setup, before engine.Setup) (r Row) {
 	s := setup.Scenario()
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	for _, sw := range s.Switches {
 		isAbsent := sw.Absent != nil && sw.Absent(setup) != ""
 		isChanged := setup.Get(sw.Key) != before.Get(sw.Key)

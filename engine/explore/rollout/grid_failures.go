@@ -147,7 +147,7 @@ func (p *Plan) addFailure(s *engine.Scenario, statement answertext.Statement) {
 }
 
 func isPartlyPatched(setup engine.Setup) bool {
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	return setup != unpatched && !hasOtherVersion(setup)
 }
 
@@ -188,7 +188,7 @@ func (f Failure) HasProperty(name string) bool {
 
 func (f *Failure) addSearches(setups []engine.Setup, properties []string) {
 	for _, setup := range setups {
-		base, _ := compare.WithRole(setup, engine.SetupShipped)
+		base, _ := compare.WithRole(setup, engine.SetupUnpatched)
 		for _, property := range properties {
 			f.addSearch(Search{base, property})
 		}

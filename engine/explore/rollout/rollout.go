@@ -69,7 +69,7 @@ func New(s *engine.Scenario) (p Plan) {
 	if s.FromFile() || !hasPatch {
 		return p
 	}
-	base, _ := compare.WithRole(s.Default(), engine.SetupShipped)
+	base, _ := compare.WithRole(s.Default(), engine.SetupUnpatched)
 	p.addCase(base, nil, "", "")
 	answer := answertext.Parse(s.Answer)
 	statements := slices.DeleteFunc(slices.Clone(answer), func(s answertext.Statement) bool { return s.Topic != Topic })

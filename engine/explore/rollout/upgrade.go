@@ -94,7 +94,7 @@ func (p Plan) IsCandidate(setup engine.Setup) bool {
 }
 
 func hasOtherVersion(setup engine.Setup) bool {
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	patched, hasPatch := compare.WithRole(setup, engine.SetupPatched)
 	return hasPatch && slices.ContainsFunc(setup.Against(unpatched), func(a engine.Assignment) bool { return !patched.Is(a.Key, a.Choice) })
 }
@@ -107,7 +107,7 @@ func (p *Plan) addCandidates(s *engine.Scenario) {
 		if !ok {
 			continue
 		}
-		unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+		unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 		p.evidence = append(p.evidence, setup, unpatched)
 		u := p.newUpgrade(setup)
 		if len(u.Sets) < 2 || slices.Contains(u.Complete().IsPatched, false) { // the model rules it out in the table's settings
@@ -121,7 +121,7 @@ func (p *Plan) addCandidates(s *engine.Scenario) {
 
 // Has reports whether a setup has the row's versions, whatever its settings are.
 func (r Row) Has(setup engine.Setup) bool {
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	own, ok := r.In(unpatched)
 	return ok && own == setup
 }

@@ -42,7 +42,7 @@ func NewVerdict(v *verdict.Verdict) *Verdict {
 
 // Outlook says whether the run can still go wrong after the step shown.
 type Outlook struct {
-	Harm     analysis.Prospect `json:"harm" says:"whether a failure can follow the step shown: done, possible, impossible or unknown"`
+	Failure  analysis.Prospect `json:"harm" says:"whether a failure can follow the step shown: done, possible, impossible or unknown"`
 	Steps    *int              `json:"steps,omitempty" says:"if possible: the number of events from the step shown to the failure"`
 	Shortest *bool             `json:"shortest,omitempty" says:"if possible: whether a search has shown that no counterexample is shorter"`
 	Link     string            `json:"link,omitempty" says:"if possible: the link to the counterexample"`
@@ -56,23 +56,23 @@ func newOutlook(v *verdict.Verdict, link string) *Outlook {
 		return nil
 	}
 	o := v.Outlook()
-	j := &Outlook{Harm: o.Failure}
-	if harm, ok := v.Run().AddressOfFailure(o); ok {
+	j := &Outlook{Failure: o.Failure}
+	if failure, ok := v.Run().AddressOfFailure(o); ok {
 		j.Steps = new(len(o.Counterexample))
 		j.Shortest = new(o.IsShortest)
-		j.Link = HarmLink(harm, link)
+		j.Link = FailureLink(failure, link)
 		_ = engine.Contain(func() { // if the view of that state fails, its page says so
-			at := addressUpToStep(harm)
+			at := addressUpToStep(failure)
 			view := engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step)
-			j.StampedLink = serverPrefix(link, harm) + at.Stamped(view.Digest()).String()
+			j.StampedLink = serverPrefix(link, failure) + at.Stamped(view.Digest()).String()
 		})
 	}
 	return j
 }
 
-// HarmLink returns a link to the run of harm, cut off at its step. It takes the server from link.
-func HarmLink(harm address.Address, link string) string {
-	return serverPrefix(link, harm) + addressUpToStep(harm).String()
+// FailureLink returns a link to the run of harm, cut off at its step. It takes the server from link.
+func FailureLink(failure address.Address, link string) string {
+	return serverPrefix(link, failure) + addressUpToStep(failure).String()
 }
 
 // serverPrefix returns the part of link that comes before the path of the address's page.

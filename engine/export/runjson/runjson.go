@@ -39,21 +39,21 @@ type Run struct {
 
 // Second is the other run of the same schedule, up to the same step.
 type Second struct {
-	Setup   Picks           `json:"setup" says:"an object: every switch and setting, and its choice"`
-	Name    *string         `json:"name" says:"of the other run's setup; null when it has none"`
-	Status  analysis.Status `json:"status" says:"of the other run, with the steps ahead: violated, clean, or unchecked if there are no properties"`
-	Outcome *Outcome        `json:"outcome,omitempty"` // absent for an opened file
-	Verdict *Verdict        `json:"verdict,omitempty"` // absent for an opened file
-	Outlook *Outlook        `json:"outlook,omitempty"` // absent for an opened file and an unfit run
-	Broken  []Broken        `json:"broken"`            // by the schedule up to the step shown
-	Parts   *Parting        `json:"parts"`             // the first difference up to there; null: there is none
-	Cells   []Differs       `json:"cells"`             // that differ at the step shown
-	Link    string          `json:"link" says:"of the other run alone"`
-	Digest  string          `json:"digest" says:"the first four hex digits of SHA-256 over the cells"`
+	Setup    Picks           `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Name     *string         `json:"name" says:"of the other run's setup; null when it has none"`
+	Status   analysis.Status `json:"status" says:"of the other run, with the steps ahead: violated, clean, or unchecked if there are no properties"`
+	Outcome  *Outcome        `json:"outcome,omitempty"` // absent for an opened file
+	Verdict  *Verdict        `json:"verdict,omitempty"` // absent for an opened file
+	Outlook  *Outlook        `json:"outlook,omitempty"` // absent for an opened file and an unfit run
+	Violated []Violated      `json:"broken"`            // by the schedule up to the step shown
+	Parts    *Parting        `json:"parts"`             // the first difference up to there; null: there is none
+	Cells    []Differs       `json:"cells"`             // that differ at the step shown
+	Link     string          `json:"link" says:"of the other run alone"`
+	Digest   string          `json:"digest" says:"the first four hex digits of SHA-256 over the cells"`
 }
 
-// Broken is a property and the step that breaks it first.
-type Broken struct {
+// Violated is a property and the step that breaks it first.
+type Violated struct {
 	Name   string `json:"name" says:"of a property that the other run violates"`
 	Step   int    `json:"step" says:"the first step at which it is violated there"`
 	Reason string `json:"reason" says:"why it is violated"`
@@ -165,7 +165,7 @@ func secondRunJSON(at address.Address, run *analysis.Run) *Second {
 	view := run.Trace.View(at.Step)
 	there := run.Second.Trace.View(at.Step)
 	j := &Second{
-		Setup: at.Second.All(), Name: NameOf(at.Second), Status: run.Second.Status(), Broken: []Broken{}, Cells: []Differs{},
+		Setup: at.Second.All(), Name: NameOf(at.Second), Status: run.Second.Status(), Violated: []Violated{}, Cells: []Differs{},
 		Link: at.Alone(true).Stamped(there.Digest()).String(), Digest: there.Digest(),
 	}
 	said := map[string]bool{}
@@ -173,7 +173,7 @@ func secondRunJSON(at address.Address, run *analysis.Run) *Second {
 		for _, v := range run.Second.Violations(n) {
 			if !said[v.Property] {
 				said[v.Property] = true
-				j.Broken = append(j.Broken, Broken{v.Property, n, v.Reason})
+				j.Violated = append(j.Violated, Violated{v.Property, n, v.Reason})
 			}
 		}
 	}

@@ -17,18 +17,18 @@ func TestPresetsKeepConverging(t *testing.T) {
 	}
 	for line := range strings.Lines(string(links)) {
 		link := strings.TrimSpace(line)
-		if f := forecastOf(t, link); f.Convergence() < 0 {
+		if f := extendedRunOf(t, link); f.Convergence() < 0 {
 			t.Errorf("%s does not converge: %s", link, f.Replicas().At(f.Trace.Len()).Sentence())
 		}
 	}
 }
 
 func TestVoterMustHaveTheEntries(t *testing.T) {
-	f := forecastOf(t, "hdds-17579?v=cut.on&e=ct3.w1.r1-2.c1.h1.a1.l2.h2.a2.s2.f2")
+	f := extendedRunOf(t, "hdds-17579?v=cut.on&e=ct3.w1.r1-2.c1.h1.a1.l2.h2.a2.s2.f2")
 	if last := f.Trace.Len(); f.HasConverged(last) || f.Replicas().At(last).Relation() != replicas.Lags {
 		t.Error("the partitioned voter does not lag")
 	}
-	if forecastOf(t, "hdds-17579?p=report").Replicas().At(3).Relation() != replicas.Lags {
+	if extendedRunOf(t, "hdds-17579?p=report").Replicas().At(3).Relation() != replicas.Lags {
 		t.Error("the voter does not lag at step 3 of the report")
 	}
 }
@@ -38,7 +38,7 @@ func TestRecoveryEndsDivergence(t *testing.T) {
 		"hdds-17458?p=install", "hdds-16092?p=answer-only",
 		"hdds-16092?v=log.delete&e=a1.a1.a2.a2.a3.a3.c1.st1.w1.v1.en1.rs1.a1.c1.v1",
 	} {
-		f := forecastOf(t, link)
+		f := extendedRunOf(t, link)
 		if f.End != analysis.Healed || f.Replicas().At(f.Marks.Failure).Relation() != replicas.Diverged {
 			t.Fatalf("%s does not diverge and recover", link)
 		}
@@ -51,25 +51,25 @@ func TestRecoveryEndsDivergence(t *testing.T) {
 }
 
 func TestConflictMayInvolveACommittedRecord(t *testing.T) {
-	now := forecastOf(t, "kafka-kip-101?p=limit").Replicas().At(14)
+	now := extendedRunOf(t, "kafka-kip-101?p=limit").Replicas().At(14)
 	if got := now.Sentence(); now.Relation() != replicas.Conflict || !strings.HasPrefix(got, "The records") {
 		t.Errorf("got %q, want a conflict whose sentence begins with %q", got, "The records")
 	}
 }
 
 func TestShortSignNamesWhoLags(t *testing.T) {
-	c := forecastOf(t, "hdds-16810?p=report").Replicas().At(0).Among("container-bcsid", []string{"d1", "d2", "d3"})
+	c := extendedRunOf(t, "hdds-16810?p=report").Replicas().At(0).Among("container-bcsid", []string{"d1", "d2", "d3"})
 	if got := c.ShortSign(); got != "d2, d3 lag" {
 		t.Errorf("ShortSign = %q, want %q", got, "d2, d3 lag")
 	}
-	c = forecastOf(t, "hdds-16810?p=report").Replicas().At(4).Among("chunks-on-disk", []string{"d2", "d3"})
+	c = extendedRunOf(t, "hdds-16810?p=report").Replicas().At(4).Among("chunks-on-disk", []string{"d2", "d3"})
 	if got := c.ShortSign(); got != "d3 lags" {
 		t.Errorf("for chunks, ShortSign = %q, want %q", got, "d3 lags")
 	}
 }
 
 func TestUnlikeCachesAreNotSaidToAgree(t *testing.T) {
-	run := forecastOf(t, "hdds-17458?p=control-together").Replicas()
+	run := extendedRunOf(t, "hdds-17458?p=control-together").Replicas()
 	for step, want := range map[int]bool{0: true, 17: false} {
 		if got := run.At(step).Sentence(); strings.Contains(got, "agree") != want {
 			t.Errorf("step %d: got %q; want it to say that they agree: %v", step, got, want)
@@ -78,7 +78,7 @@ func TestUnlikeCachesAreNotSaidToAgree(t *testing.T) {
 }
 
 func TestOnlyAChunkNeverReceivedIsClaimedFalsely(t *testing.T) {
-	run := forecastOf(t, "hdds-16810?p=report").Replicas()
+	run := extendedRunOf(t, "hdds-16810?p=report").Replicas()
 	for step, want := range map[int]replicas.Relation{0: replicas.Lags, 12: replicas.Diverged} {
 		if got := run.At(step); got.Relation() != want {
 			t.Errorf("step %d: the relation is %d (%s), want %d", step, got.Relation(), got.Sentence(), want)

@@ -28,7 +28,7 @@ const (
 	moodConverged mood = "converged"
 	moodEndsWell  mood = "ends-well"
 	moodRecovered mood = "recovered"
-	moodBroken    mood = "broken"
+	moodFailed    mood = "broken"
 )
 
 // A bandLook is one of the ways in which the band draws a step.
@@ -48,7 +48,7 @@ var bandLooks = []bandLook{
 	{moodConverged, "✓", "converged", "the replicas have converged"},
 	{moodEndsWell, "✓", "no failure", "the run has ended without a failure"},
 	{moodRecovered, "↺", "recovered", "the system has recovered"},
-	{moodBroken, "✕", "failure", "the run has failed"},
+	{moodFailed, "✕", "failure", "the run has failed"},
 }
 
 func lookOf(m mood) bandLook {
@@ -82,7 +82,7 @@ func OfTrace(s *engine.Scenario, t engine.Trace) *Band {
 	b := &Band{trace: t, replicas: replicas.OfTrace(s, t), lastStep: t.Len(), isChecked: analysis.IsChecked(s, t)}
 	for n := range t.Steps {
 		if t.Steps[n].HasDefect() && !s.MayLackViolation() {
-			b.addStep(n, moodBroken, "")
+			b.addStep(n, moodFailed, "")
 		} else {
 			b.addComparedStep(n)
 		}
@@ -101,7 +101,7 @@ func OfOutcomes(f *analysis.ExtendedRun, last int) *Band {
 	for n := range min(last, f.Trace.Len()) + 1 {
 		switch outcome := f.At(n); {
 		case outcome == analysis.Failed:
-			b.addStep(n, moodBroken, failures[n])
+			b.addStep(n, moodFailed, failures[n])
 		case outcome == analysis.Healed:
 			b.addStep(n, moodRecovered, "")
 		case convergence >= 0 && n >= convergence:
@@ -248,7 +248,7 @@ func (b *Band) Outcome() (step int, word string) {
 		return 0, ""
 	}
 	last := b.stretches[len(b.stretches)-1]
-	if !slices.Contains([]mood{moodBroken, moodRecovered, moodConverged, moodEndsWell}, last.mood) {
+	if !slices.Contains([]mood{moodFailed, moodRecovered, moodConverged, moodEndsWell}, last.mood) {
 		return last.first, ""
 	}
 	return last.first, last.word()

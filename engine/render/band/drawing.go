@@ -23,7 +23,7 @@ func (b *Band) edges(s stretch) (left, right int) {
 	if b.startOf != nil {
 		left, right = b.startOf(s.first), b.startOf(s.last+1)
 	}
-	if s.mood == moodBroken {
+	if s.mood == moodFailed {
 		left = min(left, right-2) // one step of a long run must stay visible
 	}
 	return left, right

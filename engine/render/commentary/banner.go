@@ -17,10 +17,10 @@ import (
 // Banner is the block of text above the diagram: a headline, and what a page adds to it. Only Name is required.
 type Banner struct {
 	Headline
-	Name    string         // the banner's label, and the ID of its line
-	Stage   *diagram.Stage // supplies the definitions of the terms in the text
-	Premise string         // what Play shows first, instead of the headline
-	Skipped string         // why the event did not happen
+	Name    string           // the banner's label, and the ID of its line
+	Diagram *diagram.Diagram // supplies the definitions of the terms in the text
+	Premise string           // what Play shows first, instead of the headline
+	Skipped string           // why the event did not happen
 
 	Captions [2]string // the event in each of two compared runs, if they differ
 
@@ -35,13 +35,13 @@ type Banner struct {
 
 // Banner returns all words above the diagram of the step. Without a guide, as for an opened file, the run is
 // judged by its violations alone.
-func (n Narrative) Banner(drawn *diagram.Stage) Banner {
+func (n Commentary) Banner(drawn *diagram.Diagram) Banner {
 	b := Banner{RemarkStep: -1}
 	s := n.scenario()
 	switch {
 	case n.Verdict == nil:
 		b = n.plainBanner(drawn.Scene.Outlook)
-	case n.Account.Run().Status() == analysis.Unchecked:
+	case n.Result.Run().Status() == analysis.Unchecked:
 		b = n.describeUnchecked()
 		b.Text = n.Headline(drawn.Scene).Text
 	default:
@@ -49,7 +49,7 @@ func (n Narrative) Banner(drawn *diagram.Stage) Banner {
 	}
 	b.Text = sentences.Spell(s, b.Text)
 	b.Line = sentences.Spell(s, b.Line)
-	b.Stage = drawn
+	b.Diagram = drawn
 	if n.Step == 0 {
 		b.Premise = s.Premise
 	}
@@ -69,31 +69,31 @@ func (b Banner) String() string {
 }
 
 // Caption returns the event of a model's step in the words of the story.
-func (n Narrative) Caption() string { return n.caption(n.Step) }
+func (n Commentary) Caption() string { return n.caption(n.Step) }
 
-// Event is like [Narrative.Caption], but does not tell what the event leads to. It needs only the account.
-func (n Narrative) Event() string {
+// Event is like [Commentary.Caption], but does not tell what the event leads to. It needs only the account.
+func (n Commentary) Event() string {
 	if n.Step == 0 {
 		return n.caption(0)
 	}
-	return n.capitalize(n.forecast().Headline(n.Step))
+	return n.capitalize(n.extended().Headline(n.Step))
 }
 
 // Capitalize prepares a clause for a page with [sentences.Spell]. It capitalizes the first letter, unless the
 // clause begins with the title of a component, such as "om2".
-func (n Narrative) Capitalize(clause string) string { return n.capitalize(clause) }
+func (n Commentary) Capitalize(clause string) string { return n.capitalize(clause) }
 
 // DescribeLaterFailure returns a sentence such as "This run fails later, at step 15." if a model's run first fails at
 // one of its own steps after the step shown. Otherwise it returns "".
-func (n Narrative) DescribeLaterFailure() string {
-	if f := n.forecast(); f != nil && n.Step < f.Marks.Failure && f.Marks.Failure <= f.Own {
+func (n Commentary) DescribeLaterFailure() string {
+	if f := n.extended(); f != nil && n.Step < f.Marks.Failure && f.Marks.Failure <= f.Own {
 		return fmt.Sprintf("This run fails later, at step %d.", f.Marks.Failure)
 	}
 	return ""
 }
 
 // describeStart returns the headline of step 0 in a run of the given length.
-func (n Narrative) describeStart(length int) string {
+func (n Commentary) describeStart(length int) string {
 	if length == 0 && n.saved == nil && n.scenario().Origin.CanBranch() {
 		return "Choose what happens first"
 	}

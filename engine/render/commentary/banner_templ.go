@@ -171,7 +171,7 @@ func (b Banner) Render() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = diagram.Prose(b.Text, b.Stage).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = diagram.Prose(b.Text, b.Diagram).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -300,7 +300,7 @@ func (b Banner) Render() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = diagram.Prose(result, b.Stage).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = diagram.Prose(result, b.Diagram).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

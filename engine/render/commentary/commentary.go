@@ -16,9 +16,9 @@ import (
 	"interleave/engine/verdict"
 )
 
-// Narrative is the story of a run at one step. Its wording may change in any release.
-type Narrative struct {
-	Account  *analysis.Result // from [analysis.Analyze], with a forecast
+// Commentary is the story of a run at one step. Its wording may change in any release.
+type Commentary struct {
+	Result   *analysis.Result // from [analysis.Analyze], with a forecast
 	Verdict  *verdict.Verdict // of that run; nil if the narrative must not say how the run can end
 	Timeline *timeline.Run    // of its forecast
 	Step     int              // it may lie in the tail
@@ -30,34 +30,34 @@ type Narrative struct {
 }
 
 // New returns the narrative of a judged run, at the step that its address shows. It has no timeline.
-func New(v *verdict.Verdict) Narrative {
+func New(v *verdict.Verdict) Commentary {
 	run := v.Run()
 	step := min(run.At.Step+run.At.Tail, run.Extended.Trace.Len())
-	return Narrative{Account: run, Verdict: v, Step: step, IsOwn: v.IsOwnRun}
+	return Commentary{Result: run, Verdict: v, Step: step, IsOwn: v.IsOwnRun}
 }
 
 // WithTimeline returns a copy of n with the timeline of its run, which the story needs.
-func (n Narrative) WithTimeline(run *timeline.Run) Narrative {
+func (n Commentary) WithTimeline(run *timeline.Run) Commentary {
 	n.Timeline = run
 	return n
 }
 
-func (n Narrative) forecast() *analysis.ExtendedRun { return n.Account.Extended }
-func (n Narrative) scenario() *engine.Scenario      { return n.Account.At.Scenario }
+func (n Commentary) extended() *analysis.ExtendedRun { return n.Result.Extended }
+func (n Commentary) scenario() *engine.Scenario      { return n.Result.At.Scenario }
 
 // lastStep returns the step at which the story ends.
-func (n Narrative) lastStep() int {
+func (n Commentary) lastStep() int {
 	if n.IsOwn && n.saved == nil {
-		return n.forecast().Own
+		return n.extended().Own
 	}
-	return min(n.forecast().Trace.Len(), address.MaxEvents)
+	return min(n.extended().Trace.Len(), address.MaxEvents)
 }
 
 // ownBox returns the box of the run's own versions.
-func (n Narrative) ownBox() verdict.Box { return n.Verdict.Own() }
+func (n Commentary) ownBox() verdict.Box { return n.Verdict.Own() }
 
 // premise splits the scenario's premise into what the nodes are for, and its last sentence, which says what must hold.
-func (n Narrative) premise() (purpose, guarantee string) { return splitPremise(n.scenario().Premise) }
+func (n Commentary) premise() (purpose, guarantee string) { return splitPremise(n.scenario().Premise) }
 
 func splitPremise(text string) (purpose, guarantee string) {
 	if end := strings.LastIndex(text, ". "); end >= 0 {
@@ -68,7 +68,7 @@ func splitPremise(text string) (purpose, guarantee string) {
 
 // capitalize prepares a clause for a page with [sentences.Spell]. It capitalizes the first letter, unless the clause
 // begins with the title of a component, such as "om2".
-func (n Narrative) capitalize(clause string) string {
+func (n Commentary) capitalize(clause string) string {
 	s := n.scenario()
 	clause = sentences.Spell(s, clause)
 	if slices.ContainsFunc(s.Components, func(c engine.Component) bool { return strings.HasPrefix(clause, s.TitleOf(c.Key)) }) {

@@ -32,9 +32,9 @@ func parse(t *testing.T, link string) address.Address {
 	return at
 }
 
-func tell(source analysis.Source, at address.Address) commentary.Narrative {
-	account := analysis.Analyze(source, at)
-	n := commentary.New(verdict.OfEnding(account)).WithTimeline(timeline.OfForecast(account.Extended))
+func tell(source analysis.Source, at address.Address) commentary.Commentary {
+	result := analysis.Analyze(source, at)
+	n := commentary.New(verdict.OfEnding(result)).WithTimeline(timeline.OfExtendedRun(result.Extended))
 	n.IsOwn = at.Preset == ""
 	return n
 }
@@ -124,7 +124,7 @@ func TestHeadline(t *testing.T) {
 	} {
 		n := tell(nil, parse(t, link))
 		h := n.Headline(scene.Scene{})
-		f := n.Account.Extended
+		f := n.Result.Extended
 		event := cmp.Or(f.Trace.KeyEvent(n.Step).Caption, f.Headline(n.Step))
 		if want := tone != ""; h.IsOutcome != want {
 			t.Errorf("%s: the headline %q has IsOutcome = %v, want %v", link, h.Text, h.IsOutcome, want)
@@ -138,7 +138,7 @@ func TestHeadline(t *testing.T) {
 		if !h.IsOutcome && h.Text != event {
 			t.Errorf("%s: the headline is %q, want the event %q", link, h.Text, event)
 		}
-		if n.Step == f.Marks.Failure && h.Line != n.Account.Summarize(n.Step).Impact {
+		if n.Step == f.Marks.Failure && h.Line != n.Result.Summarize(n.Step).Impact {
 			t.Errorf("%s: %q is not the impact", link, h.Line)
 		}
 	}
@@ -171,7 +171,7 @@ func TestStoriesOfAllPresets(t *testing.T) {
 			link := s.ID + "?a=999&p=" + preset.Name
 			n := tell(analysis.Replaying(), parse(t, link))
 			facts := n.Facts()
-			if fails := n.Account.Extended.Marks.Failure >= 0; fails != (facts.Why != "") || fails != slices.Contains(facts.Looks, "failure") {
+			if fails := n.Result.Extended.Marks.Failure >= 0; fails != (facts.Why != "") || fails != slices.Contains(facts.Looks, "failure") {
 				t.Errorf("%s: fails %v, but has the why %q and the rows %q", link, fails, facts.Why, facts.Looks)
 			}
 			for _, o := range n.Outcomes() {

@@ -13,7 +13,7 @@ const maxVariantEvents = 150
 
 // contrastVersions classifies what the patch has to do with a failure of the run. It also returns a sentence on that,
 // or "". isEverywhere means that the unpatched and the patched run both have the failure.
-func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Result) (scope, string) {
+func (n Commentary) contrastVersions(isEverywhere bool, patched *analysis.Result) (scope, string) {
 	if added, text := n.describeAddedFailure(patched); text != "" && !n.Verdict.IsMixed() {
 		return added, text
 	}
@@ -21,7 +21,7 @@ func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Result)
 	switch {
 	case isEverywhere:
 		return bothVersions, ""
-	case patched == n.Account || ending.Conclusion.Kind == analysis.RunFails || ending.Conclusion.Kind == analysis.TailFails:
+	case patched == n.Result || ending.Conclusion.Kind == analysis.RunFails || ending.Conclusion.Kind == analysis.TailFails:
 		return failsAnyway, ""
 	}
 	if missing := n.describeMissingPatches(); missing != "" {
@@ -35,7 +35,7 @@ func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Result)
 //
 // Such a failure is a regression, unless the model calls it another problem. These events may reach that problem only
 // with the patch, but the patch is not its cause.
-func (n Narrative) describeAddedFailure(patched *analysis.Result) (scope, string) {
+func (n Commentary) describeAddedFailure(patched *analysis.Result) (scope, string) {
 	added := patched.Contrast().Added
 	if added == nil || added.IsPartial {
 		return "", ""
@@ -43,7 +43,7 @@ func (n Narrative) describeAddedFailure(patched *analysis.Result) (scope, string
 	if isOtherProblem(patched, added.Property, added.Step) {
 		return failsAnyway, "The patched run’s failure is not this bug: " + n.spell(added.Failure) + "."
 	}
-	if patched == n.Account && added.Step == n.FailureStep() && patched.Contrast().Shared == nil {
+	if patched == n.Result && added.Step == n.FailureStep() && patched.Contrast().Shared == nil {
 		// The story's row has named the failure.
 		return onlyPatched, "This happens only with the patch."
 	}
@@ -51,8 +51,8 @@ func (n Narrative) describeAddedFailure(patched *analysis.Result) (scope, string
 }
 
 // isOtherProblem reports whether the violation of a property at a step has nothing to do with the report's bug.
-func isOtherProblem(run *analysis.Result, rule string, step int) bool {
-	if s := run.Summarize(step); s.Step >= 0 && s.Property == rule {
+func isOtherProblem(run *analysis.Result, property string, step int) bool {
+	if s := run.Summarize(step); s.Step >= 0 && s.Property == property {
 		return s.IsOtherProblem
 	}
 	// The summary is about another property. An ending names another problem only if all failures of the run are such.
@@ -60,12 +60,12 @@ func isOtherProblem(run *analysis.Result, rule string, step int) bool {
 }
 
 // describeMissingPatches says which nodes of a partial upgrade still need the patch for this run to pass, or returns "".
-func (n Narrative) describeMissingPatches() string {
-	if n.forecast().Own > maxVariantEvents || n.hasOtherVersion() {
+func (n Commentary) describeMissingPatches() string {
+	if n.extended().Own > maxVariantEvents || n.hasOtherVersion() {
 		// With another fix on some node, the patch may not be what is missing.
 		return ""
 	}
-	missing := n.Account.MissingPatches()
+	missing := n.Result.MissingPatches()
 	if missing == nil {
 		return ""
 	}
@@ -74,13 +74,13 @@ func (n Narrative) describeMissingPatches() string {
 	if len(missing) == 1 {
 		verb = " needs"
 	}
-	if n.forecast().MayUpgrade() { // an upgrade during the run may have come too late
+	if n.extended().MayUpgrade() { // an upgrade during the run may have come too late
 		end = " the patch too, from the start."
 	}
 	return n.joinTitles(missing) + verb + end
 }
 
-func (n Narrative) joinTitles(components []string) string {
+func (n Commentary) joinTitles(components []string) string {
 	titles := make([]string, len(components))
 	for i, key := range components {
 		titles[i] = n.scenario().TitleOf(key)
@@ -88,4 +88,4 @@ func (n Narrative) joinTitles(components []string) string {
 	return sentences.JoinWithAnd(titles)
 }
 
-func (n Narrative) spell(clause string) string { return sentences.Spell(n.scenario(), clause) }
+func (n Commentary) spell(clause string) string { return sentences.Spell(n.scenario(), clause) }

@@ -45,13 +45,13 @@ const (
 func (e *explanation) isPatchOfHelp() bool { return e.scope == fixedByPatch || e.scope == lacksPatch }
 
 // explain returns the explanation to show at the step, or nil if the run has neither failed nor shown a fix yet.
-func (n Narrative) explain() *explanation {
-	f := n.forecast()
+func (n Commentary) explain() *explanation {
+	f := n.extended()
 	switch isOver := n.Step == f.Trace.Len() || f.HasConverged(n.Step); {
 	case n.FailureStep() >= 0:
 		return n.explainFailure()
 	case isOver && n.showsFix() && !n.hasOtherVersion():
-		return &explanation{patchTitle: "What the patch did", patch: n.Account.Summarize(n.Step).Patch, hasDiff: true, failure: -1}
+		return &explanation{patchTitle: "What the patch did", patch: n.Result.Summarize(n.Step).Patch, hasDiff: true, failure: -1}
 	}
 	return nil
 }
@@ -59,8 +59,8 @@ func (n Narrative) explain() *explanation {
 // FailureStep returns the step of the failure that the story explains, or -1. That is the latest failure that the
 // timeline names up to the step shown. A preset may end just before its failure. From the preset's end on, that later
 // failure counts too if it is inevitable.
-func (n Narrative) FailureStep() int {
-	f := n.forecast()
+func (n Commentary) FailureStep() int {
+	f := n.extended()
 	isDue := !n.IsOwn && n.Step >= n.presetEnd() && f.At(n.Step) == analysis.Decided
 	if f.Marks.Failure > n.Step && !isDue {
 		return -1
@@ -74,10 +74,10 @@ func (n Narrative) FailureStep() int {
 	return failure
 }
 
-func (n Narrative) explainFailure() *explanation {
-	s := n.Account.Summarize(n.FailureStep())
+func (n Commentary) explainFailure() *explanation {
+	s := n.Result.Summarize(n.FailureStep())
 	e := &explanation{why: s.Why, failure: s.Step, limit: limitLabel(n.scenario(), s.Limit)}
-	patched := n.Account.UnderRole(engine.SetupPatched)
+	patched := n.Result.UnderRole(engine.SetupPatched)
 	if patched == nil || len(n.Verdict.Boxes) == 1 {
 		if s.IsOtherProblem {
 			e.scope = otherProblem
@@ -99,9 +99,9 @@ func (n Narrative) explainFailure() *explanation {
 }
 
 // hasOtherVersion reports whether a component runs neither the patch nor the unpatched code.
-func (n Narrative) hasOtherVersion() bool {
-	setup := n.forecast().Setup
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+func (n Commentary) hasOtherVersion() bool {
+	setup := n.extended().Setup
+	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	patched, _ := compare.WithRole(setup, engine.SetupPatched)
 	return slices.ContainsFunc(setup.Against(unpatched), func(a engine.Assignment) bool { return !patched.Is(a.Key, a.Choice) })
 }
@@ -123,14 +123,14 @@ func limitLabel(s *engine.Scenario, preset string) string {
 // origin says where the run comes from. It gives the title of the run's preset, and says if the preset is not in the
 // ticket. It omits the title for the report's own run, and in any setup but the preset's own, where the title may be
 // false.
-func (n Narrative) origin() string { return n.originBy("ours") }
+func (n Commentary) origin() string { return n.originBy("ours") }
 
 // originBy is like origin, but says whose instead of "ours". In a text that a reader passes on, "ours" would seem
 // to mean that reader.
-func (n Narrative) originBy(whose string) (text string) {
+func (n Commentary) originBy(whose string) (text string) {
 	s := n.scenario()
-	f := n.forecast()
-	name, _ := n.Account.Preset()
+	f := n.extended()
+	name, _ := n.Result.Preset()
 	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == name })
 	if i < 0 || n.IsOwn {
 		return ""

@@ -8,7 +8,7 @@ type Facts struct {
 	Looks, Texts                        []string
 }
 
-func (n Narrative) Facts() (f Facts) {
+func (n Commentary) Facts() (f Facts) {
 	if e := n.explain(); e != nil {
 		f = Facts{
 			Scope:       string(e.scope),
@@ -28,4 +28,4 @@ func (n Narrative) Facts() (f Facts) {
 	return f
 }
 
-var Reproduction = Narrative.reproduction
+var Reproduction = Commentary.reproduction

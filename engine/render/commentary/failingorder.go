@@ -15,13 +15,13 @@ const otherRunText = "This run passes, but another one fails"
 
 // FailingOrder returns the address of a counterexample with the run's versions. ok is true only if those versions are
 // mixed or an alternative to the patch, they seem to cure this run, and a search has found another order that fails.
-func (n Narrative) FailingOrder() (failure address.Address, ok bool) {
+func (n Commentary) FailingOrder() (failure address.Address, ok bool) {
 	return n.ownBox().Objection.At, n.ownBox().Objection.Kind == verdict.AnotherRunFails
 }
 
 // OrderWarning returns the warning that the run's versions fail in another order.
 // It returns "" if there is no such order.
-func (n Narrative) OrderWarning() string {
+func (n Commentary) OrderWarning() string {
 	if failure := n.describeFailingOrder(); failure != "" {
 		return otherRunText + ". " + failure
 	}
@@ -30,7 +30,7 @@ func (n Narrative) OrderWarning() string {
 
 // describeFailingOrder says how the run's versions fail in another order, or returns "". It puts that run's settings
 // into a sentence of their own, because a reader would take them for the reason, or look for them in the diagram.
-func (n Narrative) describeFailingOrder() string {
+func (n Commentary) describeFailingOrder() string {
 	other := n.ownBox().Objection
 	if other.Kind != verdict.AnotherRunFails {
 		return ""
@@ -39,7 +39,7 @@ func (n Narrative) describeFailingOrder() string {
 	if reason := n.describeUnpatchedNodes(); reason != "" {
 		failure = reason + ", so " + n.spell(other.Risk) + "."
 	}
-	if other.At.Setup == n.Account.At.Setup {
+	if other.At.Setup == n.Result.At.Setup {
 		return failure
 	}
 	if other.Settings == "" {
@@ -51,12 +51,12 @@ func (n Narrative) describeFailingOrder() string {
 // describeUnpatchedNodes returns a clause such as "om1 is still unpatched" if the run has the patch on only some
 // nodes. That is why the other run fails, since it passes with the patch on all nodes. If a node has another fix, that
 // fix may be the reason, so the clause is "".
-func (n Narrative) describeUnpatchedNodes() string {
+func (n Commentary) describeUnpatchedNodes() string {
 	if n.hasOtherVersion() {
 		return ""
 	}
 	var nodes []string
-	for _, p := range compare.Patches(n.Account.At.Setup) {
+	for _, p := range compare.Patches(n.Result.At.Setup) {
 		if !p.IsOn && !slices.Contains(nodes, p.Switch.Component) {
 			nodes = append(nodes, p.Switch.Component)
 		}

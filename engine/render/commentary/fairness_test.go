@@ -51,7 +51,7 @@ func randomMixedRun(s *engine.Scenario, random *rand.Rand) address.Address {
 }
 
 // compareBoxes checks each pair of boxes with equal results, and returns their number.
-func compareBoxes(t *testing.T, n commentary.Narrative) (pairs int) {
+func compareBoxes(t *testing.T, n commentary.Commentary) (pairs int) {
 	boxes := n.Verdict.Boxes
 	words := n.Outcomes()
 	if _, isWarned := n.FailingOrder(); isWarned { // see checkWarning
@@ -59,7 +59,7 @@ func compareBoxes(t *testing.T, n commentary.Narrative) (pairs int) {
 	}
 	for i, a := range boxes {
 		if (a.Outlook == nil) != n.Verdict.GivesEndings {
-			t.Errorf("%s: box %d answers another question", n.Account.At, i)
+			t.Errorf("%s: box %d answers another question", n.Result.At, i)
 		}
 		for j, b := range boxes[:i] {
 			if !haveEqualResults(a, b) {
@@ -70,7 +70,7 @@ func compareBoxes(t *testing.T, n commentary.Narrative) (pairs int) {
 			pairs++
 			if !hasSameSign || words[i].Label != words[j].Label {
 				t.Errorf("%s (endings: %v) has %q beside %q, want the same sign and label",
-					n.Account.At, n.Verdict.GivesEndings, words[j], words[i])
+					n.Result.At, n.Verdict.GivesEndings, words[j], words[i])
 			}
 		}
 	}
@@ -113,17 +113,17 @@ func violations(t engine.Trace) (properties []string) {
 }
 
 // checkWarning replays the order of which a story warns.
-func checkWarning(t *testing.T, n commentary.Narrative) {
+func checkWarning(t *testing.T, n commentary.Commentary) {
 	order, isWarned := n.FailingOrder()
 	if !isWarned {
 		return
 	}
 	if sign := n.Outcomes()[0].Sign; sign != analysis.Bad && sign != analysis.Warning {
-		t.Errorf("%s warns, although there is nothing to cure: %v", n.Account.At, n.Outcomes()[0])
+		t.Errorf("%s warns, although there is nothing to cure: %v", n.Result.At, n.Outcomes()[0])
 	}
 	failing := analysis.Analyze(analysis.Replaying(), order)
 	if failing.Extended.Marks.Failure < 0 || failing.UnderRole(engine.SetupPatched).Extended.Marks.Failure >= 0 {
-		t.Errorf("%s warns of %s, which must fail, and pass with the whole patch", n.Account.At, order)
+		t.Errorf("%s warns of %s, which must fail, and pass with the whole patch", n.Result.At, order)
 	}
 }
 

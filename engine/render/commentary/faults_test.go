@@ -35,7 +35,7 @@ func TestFaultLeavesTheVerdict(t *testing.T) {
 		}
 	}
 	for _, link := range []string{"hdds-17458?p=install", "hdds-16092?p=answer-only"} {
-		if got := tell(nil, parse(t, link)).Account.Extended.End; got != analysis.Healed {
+		if got := tell(nil, parse(t, link)).Result.Extended.End; got != analysis.Healed {
 			t.Errorf("%s ends as %s, want a recovery", link, got)
 		}
 	}
@@ -57,8 +57,8 @@ func TestRunSaysWhatItWaitsFor(t *testing.T) {
 		"hdds-17579?p=patched&v=crash.on.terms.3&e=cx2": "an election",
 	} {
 		n := tell(nil, parse(t, link))
-		f := n.Account.Extended
-		for _, n.Verdict = range []*verdict.Verdict{verdict.OfEnding(n.Account), verdict.Of(n.Account)} {
+		f := n.Result.Extended
+		for _, n.Verdict = range []*verdict.Verdict{verdict.OfEnding(n.Result), verdict.Of(n.Result)} {
 			if got := n.Outcome(); got.Sign != analysis.NoSign || !strings.HasSuffix(got.Label, want) {
 				t.Errorf("%s: got %v, want a wait for %s", link, got, want)
 			}
@@ -96,8 +96,8 @@ func TestHaltWaitsForWhatEndsIt(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			n := tell(nil, parse(t, c.link))
-			n.Step = n.Account.Extended.Trace.Len()
-			if got := n.Account.RunEnding().Conclusion.WaitsFor; got != c.want {
+			n.Step = n.Result.Extended.Trace.Len()
+			if got := n.Result.RunEnding().Conclusion.WaitsFor; got != c.want {
 				t.Errorf("%s waits for %q, want %q", c.link, got, c.want)
 			}
 			if got := n.Outcome().Sign; got != analysis.NoSign {
@@ -173,7 +173,7 @@ func TestWaitIsNoFailure(t *testing.T) {
 func TestCrashOfIdleFollowerIsNoTickAndNoWait(t *testing.T) {
 	n := tell(nil, parse(t, "hdds-17579?v=crash.on&e=cx2&a=99"))
 	h := n.Headline(scene.Scene{})
-	c := n.Account.RunEnding().Conclusion
+	c := n.Result.RunEnding().Conclusion
 	if h.Mark != "" || c.WaitsFor != "" {
 		t.Errorf("got %+v and %+v, want no mark and nothing to wait for", h, c)
 	}
@@ -181,7 +181,7 @@ func TestCrashOfIdleFollowerIsNoTickAndNoWait(t *testing.T) {
 
 func TestDiskDamageIsCalledDamage(t *testing.T) {
 	n := tell(nil, parse(t, "hdds-16810?v=damage.on&e=dm2-10-x&p=converges"))
-	texts := []string{n.Account.Extended.FailureLabel(), n.Outcome().Label, n.Outcome().Sentence, n.Headline(scene.Scene{}).Text}
+	texts := []string{n.Result.Extended.FailureLabel(), n.Outcome().Label, n.Outcome().Sentence, n.Headline(scene.Scene{}).Text}
 	if slices.ContainsFunc(texts, func(s string) bool { return !strings.Contains(s, "damage") }) {
 		t.Errorf("got %q, want each to mention the damage", texts)
 	}
@@ -189,7 +189,7 @@ func TestDiskDamageIsCalledDamage(t *testing.T) {
 
 func TestReadThatNobodyMakesIsHypothetical(t *testing.T) {
 	n := tell(nil, parse(t, "hdds-16810?v=layout.suite&e=st2-1-3.f2-1.rp2-1-0"))
-	for _, text := range []string{n.Outcome().Sentence, n.Headline(scene.Scene{}).Text, n.Account.Summarize(n.Step).Failure} {
+	for _, text := range []string{n.Outcome().Sentence, n.Headline(scene.Scene{}).Text, n.Result.Summarize(n.Step).Failure} {
 		if !strings.Contains(text, "would serve") {
 			t.Errorf("got %q, want it to contain %q", text, "would serve")
 		}
@@ -197,11 +197,11 @@ func TestReadThatNobodyMakesIsHypothetical(t *testing.T) {
 }
 
 func TestNodeThatIsDownKeepsTheQuestion(t *testing.T) {
-	account := analysis.Analyze(nil, parse(t, "hdds-17458?v=om1.wait.om2.wait.crash.on&e=a1.cx2"))
-	if got := account.InEachVersion(true).Versions[1].Conclusion; got.WaitsFor != "om2 to restart" {
+	result := analysis.Analyze(nil, parse(t, "hdds-17458?v=om1.wait.om2.wait.crash.on&e=a1.cx2"))
+	if got := result.InEachVersion(true).Versions[1].Conclusion; got.WaitsFor != "om2 to restart" {
 		t.Errorf("the run ends with %+v, want a wait", got)
 	}
-	if got := account.InEachVersion(false).Versions[1]; got.Conclusion.Kind != analysis.CannotFail || got.Conclusion.WaitsFor != "" {
+	if got := result.InEachVersion(false).Versions[1]; got.Conclusion.Kind != analysis.CannotFail || got.Conclusion.WaitsFor != "" {
 		t.Errorf("the outlook is %+v, want no failure and no wait", got.Conclusion)
 	}
 }
@@ -209,7 +209,7 @@ func TestNodeThatIsDownKeepsTheQuestion(t *testing.T) {
 // om2 has recovered from its stale read. Then it crashes, and loses the writes that it had not flushed.
 func TestRecoveryIsNotClaimedAfterACrash(t *testing.T) {
 	at := parse(t, "hdds-17579?v=crash.on&e=cx2&p=report")
-	f := tell(nil, at).Account.Extended
+	f := tell(nil, at).Result.Extended
 	for step, want := range map[int]string{at.Step - 1: "om2 then applied what it had missed", at.Step: "The system recovered at step 27."} {
 		if got := f.Now(step); !strings.Contains(got, want) {
 			t.Errorf("step %d says %q, want %q in it", step, got, want)

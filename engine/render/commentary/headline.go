@@ -45,8 +45,8 @@ type Headline struct {
 }
 
 // Headline returns the headline of the step. drawn is the step's scene, whose Outlook may become the line below it.
-func (n Narrative) Headline(drawn scene.Scene) Headline {
-	f := n.forecast()
+func (n Commentary) Headline(drawn scene.Scene) Headline {
+	f := n.extended()
 	step := n.Step
 	h := n.describeState(drawn.Outlook)
 	h.Text = n.caption(step)
@@ -73,7 +73,7 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		leadWith(n.describeAchievement(), h.Line)
 	case n.failsAt(step):
 		h.IsWin = n.IsOwn && n.saved == nil && n.reproduction() != ""
-		leadWith(h.Line, cmp.Or(n.reproduction(), n.Account.Summarize(step).Impact, h.Text+"."))
+		leadWith(h.Line, cmp.Or(n.reproduction(), n.Result.Summarize(step).Impact, h.Text+"."))
 	case f.At(step) == analysis.Failed && n.showsConsequence():
 		leadWith(n.consequence().Title, h.Line)
 	case f.At(step) == analysis.Failed && n.isAtEnd():
@@ -94,8 +94,8 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 }
 
 // isFinale reports whether the run ends at the step, and its versions have prevented its failure.
-func (n Narrative) isFinale() bool {
-	if n.Step != n.forecast().Trace.Len() || !n.showsFix() {
+func (n Commentary) isFinale() bool {
+	if n.Step != n.extended().Trace.Len() || !n.showsFix() {
 		return false
 	}
 	box := n.ownBox()
@@ -104,8 +104,8 @@ func (n Narrative) isFinale() bool {
 
 // announcesConvergence reports whether the headline says that the replicas have converged. It does so where they
 // converge, and again at the end.
-func (n Narrative) announcesConvergence() bool {
-	f := n.forecast()
+func (n Commentary) announcesConvergence() bool {
+	f := n.extended()
 	if !n.Verdict.GivesEndings {
 		return false // the boxes say that the run can still go either way
 	}
@@ -116,18 +116,18 @@ func (n Narrative) announcesConvergence() bool {
 }
 
 // showsFix reports whether the run's versions have taken effect, and have prevented the failure of the unpatched run.
-func (n Narrative) showsFix() bool {
+func (n Commentary) showsFix() bool {
 	c := n.ownBox().Conclusion
-	return n.forecast().Marks.Acts >= 0 && (c.Kind == analysis.RunAvoidsBug || c.Achieved != "")
+	return n.extended().Marks.Acts >= 0 && (c.Kind == analysis.RunAvoidsBug || c.Achieved != "")
 }
 
-// describeAchievement returns the headline of a run for which [Narrative.showsFix] is true. If the run's last event
+// describeAchievement returns the headline of a run for which [Commentary.showsFix] is true. If the run's last event
 // has a caption and is the event that fails unpatched, such as a read, it returns that caption. Otherwise it returns
 // the conclusion of the run's box.
-func (n Narrative) describeAchievement() string {
-	f := n.forecast()
-	last := n.forecast().Trace.Len()
-	if other := n.Account.UnderRole(engine.SetupShipped); other != nil && f.Trace.KeyEvent(last).Caption != "" {
+func (n Commentary) describeAchievement() string {
+	f := n.extended()
+	last := n.extended().Trace.Len()
+	if other := n.Result.UnderRole(engine.SetupUnpatched); other != nil && f.Trace.KeyEvent(last).Caption != "" {
 		if failure := other.Extended.Marks.Failure; failure > 0 && other.Extended.Schedule[failure-1] == f.Schedule[last-1] {
 			return n.caption(last)
 		}
@@ -136,13 +136,13 @@ func (n Narrative) describeAchievement() string {
 }
 
 // hasUnprovenFault reports whether a reader has caused a fault, and the run's own box has no ✓.
-func (n Narrative) hasUnprovenFault() bool {
+func (n Commentary) hasUnprovenFault() bool {
 	return n.IsOwn && n.hasFault() && n.ownBox().Sign != analysis.Good
 }
 
 // hasFault reports whether a fault has happened by the step.
-func (n Narrative) hasFault() bool {
-	t := n.forecast().Trace
+func (n Commentary) hasFault() bool {
+	t := n.extended().Trace
 	for step := 1; step <= n.Step; step++ {
 		if t.Steps[step].Happened() && t.Event(step).Sign == engine.Fault {
 			return true
@@ -152,24 +152,24 @@ func (n Narrative) hasFault() bool {
 }
 
 // failsAt reports whether a failure begins at a step.
-func (n Narrative) failsAt(step int) bool {
-	f := n.forecast()
+func (n Commentary) failsAt(step int) bool {
+	f := n.extended()
 	return f.At(step) == analysis.Failed && (n.hasFlag(analysis.FlagFailure, step) || f.At(step-1) != analysis.Failed)
 }
 
 // isAtEnd reports whether the step is the last step of the run's preset, where the preset's plain link opens, or the
 // last step of the tail. For a reader's own run, see endsOwnRun.
-func (n Narrative) isAtEnd() bool {
+func (n Commentary) isAtEnd() bool {
 	if n.IsOwn {
 		return n.endsOwnRun()
 	}
-	return n.Step == n.forecast().Trace.Len() || n.Step == n.presetEnd()
+	return n.Step == n.extended().Trace.Len() || n.Step == n.presetEnd()
 }
 
 // endsOwnRun reports whether nothing follows the step in a reader's own run: no tail, no counterexample, and no end of
 // a fault. The step's event must be fair: after a fault or a request, the reader wants to see what that event has done.
-func (n Narrative) endsOwnRun() bool {
-	t := n.forecast().Trace
+func (n Commentary) endsOwnRun() bool {
+	t := n.extended().Trace
 	if n.Step == 0 || n.Step < t.Len() || !t.Event(n.Step).Fair {
 		return false
 	}
@@ -182,16 +182,16 @@ func (n Narrative) endsOwnRun() bool {
 }
 
 // presetEnd returns the last step of the run's preset. If the run has no preset, it returns the last step of the tail.
-func (n Narrative) presetEnd() int {
-	if preset, lastStep := n.Account.Preset(); preset != "" {
+func (n Commentary) presetEnd() int {
+	if preset, lastStep := n.Result.Preset(); preset != "" {
 		return lastStep
 	}
-	return n.forecast().Trace.Len()
+	return n.extended().Trace.Len()
 }
 
 // caption describes the event of a step. It prefers the model's caption for a key event to the event's usual sentence.
-func (n Narrative) caption(step int) string {
-	f := n.forecast()
+func (n Commentary) caption(step int) string {
+	f := n.extended()
 	switch {
 	case step == 0:
 		return n.describeStart(f.Own)
@@ -206,8 +206,8 @@ func (n Narrative) caption(step int) string {
 }
 
 // isRetry reports whether a request succeeds at a step, after it was refused the last time.
-func (n Narrative) isRetry(step int) bool {
-	t := n.forecast().Trace
+func (n Commentary) isRetry(step int) bool {
+	t := n.extended().Trace
 	if !t.Steps[step].Happened() || !carry.IsRequest(t.Event(step)) {
 		return false
 	}
@@ -221,8 +221,8 @@ func (n Narrative) isRetry(step int) bool {
 
 // isUncaptionedEffect reports whether the version takes effect at a step whose usual caption would not say so. That
 // is an [analysis.Well] step with a routine event, rather than a key event, before the end of the tail.
-func (n Narrative) isUncaptionedEffect(step int) bool {
-	f := n.forecast()
+func (n Commentary) isUncaptionedEffect(step int) bool {
+	f := n.extended()
 	if step != f.Marks.Acts || f.At(step) != analysis.Well {
 		return false
 	}
@@ -233,8 +233,8 @@ func (n Narrative) isUncaptionedEffect(step int) bool {
 // describeRespite returns the line for a step between a recovery and a second failure that ends the run, or "". It
 // tells both. The recovery alone would look like a cure of that failure, and the coming failure alone would hide that
 // a remedy has worked.
-func (n Narrative) describeRespite() string {
-	f := n.forecast()
+func (n Commentary) describeRespite() string {
+	f := n.extended()
 	last := f.Trace.Len()
 	hasRecovered := 0 <= f.Marks.Healed && f.Marks.Healed <= n.Step && f.At(n.Step) != analysis.Failed
 	if !hasRecovered || f.At(last) != analysis.Failed {
@@ -256,8 +256,8 @@ func (n Narrative) describeRespite() string {
 
 // describeState returns a headline without Text. Its Line says what is true at the step, or else how the replicas
 // compare.
-func (n Narrative) describeState(outlook string) Headline {
-	f := n.forecast()
+func (n Commentary) describeState(outlook string) Headline {
+	f := n.extended()
 	step := n.Step
 	sign := f.Sign(step)
 	now := f.At(step)

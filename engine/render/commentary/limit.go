@@ -15,7 +15,7 @@ type limitNote struct {
 
 // limitNote returns the note of the step. A run with a ✓ names the gap that belongs to its settings, from the step of
 // the unpatched failure on. If there is no such gap, the end of a patched run names the report's first gap.
-func (n Narrative) limitNote() limitNote {
+func (n Commentary) limitNote() limitNote {
 	isPastFailure := n.ownBox().Sign == analysis.Good && n.Step >= n.Verdict.Boxes[0].Step
 	if isPastFailure || n.isFinale() {
 		if note := n.nearestGap(); note.warning != "" {
@@ -29,7 +29,7 @@ func (n Narrative) limitNote() limitNote {
 }
 
 // nearestGap returns the note of [findings.Nearest], if the boxes show ✕ unpatched and ✓ patched.
-func (n Narrative) nearestGap() (note limitNote) {
+func (n Commentary) nearestGap() (note limitNote) {
 	if len(n.Verdict.Boxes) < 2 || n.hasOtherVersion() {
 		return note
 	}
@@ -37,7 +37,7 @@ func (n Narrative) nearestGap() (note limitNote) {
 	if unpatched.Sign != analysis.Bad || patched.Sign != analysis.Good || unpatched.Outlook != nil {
 		return note
 	}
-	note.warning, note.preset = findings.Nearest(n.Account.At.Setup, unpatched.Of.Summarize(unpatched.Step).Property)
+	note.warning, note.preset = findings.Nearest(n.Result.At.Setup, unpatched.Of.Summarize(unpatched.Step).Property)
 	return note
 }
 

@@ -30,14 +30,14 @@ type Outcome struct {
 }
 
 // Outcomes returns an outcome for each box of the guide.
-func (n Narrative) Outcomes() []Outcome { return n.outcomesFrom("here") }
+func (n Commentary) Outcomes() []Outcome { return n.outcomesFrom("here") }
 
 // Outcome returns the outcome in the run's own versions.
-func (n Narrative) Outcome() Outcome { return outcomeOf(n.ownBox(), "here") }
+func (n Commentary) Outcome() Outcome { return outcomeOf(n.ownBox(), "here") }
 
 // EndingUnder returns how the run ends with the versions of a setup, without a title. The result may be pending, as
 // [verdict.Verdict.EndingUnder] explains, unless one of n's boxes has it.
-func (n Narrative) EndingUnder(setup engine.Setup) Outcome {
+func (n Commentary) EndingUnder(setup engine.Setup) Outcome {
 	i := slices.IndexFunc(n.Verdict.Boxes, func(b verdict.Box) bool { return b.Setup == setup })
 	if i >= 0 && n.Verdict.GivesEndings {
 		return untitledOutcome(n.Verdict.Boxes[i], "here")
@@ -45,14 +45,14 @@ func (n Narrative) EndingUnder(setup engine.Setup) Outcome {
 	return untitledOutcome(n.Verdict.EndingUnder(setup), "here")
 }
 
-// End is like [Narrative.Outcome], but its label begins with what is true of this run at its last step. A wrong answer
+// End is like [Commentary.Outcome], but its label begins with what is true of this run at its last step. A wrong answer
 // stays wrong, but replicas that have diverged may agree again.
-func (n Narrative) End() Outcome {
+func (n Commentary) End() Outcome {
 	o := n.Outcome()
 	if o.Kind == verdict.Passes && n.ownBox().Conclusion.Caveat == analysis.VersionRejected {
 		o.Label = "passes, but is rejected" // two runs are shown without the titles of their boxes
 	}
-	if o.Sign == analysis.Bad && recoversFromDivergence(n.forecast()) {
+	if o.Sign == analysis.Bad && recoversFromDivergence(n.extended()) {
 		o.Label = verdict.RecoversLabel
 	}
 	return o
@@ -74,7 +74,7 @@ func recoversFromDivergence(f *analysis.ExtendedRun) bool {
 }
 
 // outcomesFrom is like Outcomes. from ends the label of an outlook, as in "can fail from here".
-func (n Narrative) outcomesFrom(from string) []Outcome {
+func (n Commentary) outcomesFrom(from string) []Outcome {
 	all := make([]Outcome, len(n.Verdict.Boxes))
 	for i, box := range n.Verdict.Boxes {
 		all[i] = outcomeOf(box, from)

@@ -25,12 +25,12 @@ type Outline struct {
 
 // NewOutline tells the run of a page's account, which must have a forecast. It explains the failure at the step shown,
 // or else the run's first failure, or else what the patch has done.
-func NewOutline(account *analysis.Result) Outline {
-	n := NewSaved(account)
-	f := account.Extended
+func NewOutline(result *analysis.Result) Outline {
+	n := NewSaved(result)
+	f := result.Extended
 	n.Step = n.lastStep()
 	if f.Marks.Failure >= 0 {
-		n.Step = max(f.Marks.Failure, account.At.Step)
+		n.Step = max(f.Marks.Failure, result.At.Step)
 	}
 	o := Outline{
 		Premise:  n.scenario().Premise,
@@ -38,8 +38,8 @@ func NewOutline(account *analysis.Result) Outline {
 		Origin:   n.originBy("by the model's authors"),
 		Endings:  n.Outcomes(),
 	}
-	if account.Second == nil { // the boxes of two runs always give endings
-		o.addOutlooks(New(verdict.Of(account)))
+	if result.Second == nil { // the boxes of two runs always give endings
+		o.addOutlooks(New(verdict.Of(result)))
 	}
 	o.Settings = fix.Settings(f.Setup, n.scenario().Default())
 	for _, r := range n.rows() {
@@ -61,7 +61,7 @@ func NewOutline(account *analysis.Result) Outline {
 }
 
 // addOutlooks adds the boxes of a run's page, unless they repeat the endings.
-func (o *Outline) addOutlooks(onPage Narrative) {
+func (o *Outline) addOutlooks(onPage Commentary) {
 	if onPage.Verdict.GivesEndings {
 		return
 	}

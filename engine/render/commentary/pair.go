@@ -14,10 +14,10 @@ import (
 )
 
 // PairBanner returns the banner above two compared runs, of which n is the first. names has a name for each run, such
-// as "Unpatched". d is their first difference, or nil. For runs of a model, see [Narrative.headPair].
-func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Difference) Banner {
+// as "Unpatched". d is their first difference, or nil. For runs of a model, see [Commentary.headPair].
+func (n Commentary) PairBanner(second Commentary, names [2]string, d *compare.Difference) Banner {
 	b := Banner{RemarkStep: -1}
-	isModel := n.forecast() != nil
+	isModel := n.extended() != nil
 	if d != nil && d.Step != max(n.Step, second.Step) {
 		b.RemarkStep = d.Step
 	}
@@ -27,10 +27,10 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 		b.Text = n.numberedEvent()
 	}
 	switch {
-	case n.Account.At.Setup == second.Account.At.Setup:
+	case n.Result.At.Setup == second.Result.At.Setup:
 		b.Line = sentences.OneVersion
 		b.Remark = sentences.GiveAnother
-	case d == nil && len(n.Account.At.Schedule) == 0:
+	case d == nil && len(n.Result.At.Schedule) == 0:
 		b.Line = sentences.NothingWrong
 		b.Remark = sentences.Choose
 		if isModel { // its nodes have no buttons in a comparison
@@ -49,7 +49,7 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 			b.Remark = sentences.SeeAt(d.Step)
 		}
 	}
-	if isModel && differByThePatch(n.Account.At.Setup, second.Account.At.Setup) {
+	if isModel && differByThePatch(n.Result.At.Setup, second.Result.At.Setup) {
 		b.addLimitNote(second.nearestGap()) // at every step, like the ✓ in the title that it qualifies
 	}
 	return b
@@ -57,13 +57,13 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 
 // headPair returns the headline of two runs of a model, and their captions unless it is the caption of both. Otherwise
 // the headline is the caption that matters more, after the name of its run. At the last step it gives both results.
-func (n Narrative) headPair(second Narrative, names [2]string) (string, [2]string) {
+func (n Commentary) headPair(second Commentary, names [2]string) (string, [2]string) {
 	captions := n.captionPair(second)
 	step := max(n.Step, second.Step)
 	if step == 0 {
 		return captions[0], [2]string{}
 	}
-	if step == max(n.forecast().Trace.Len(), second.forecast().Trace.Len()) {
+	if step == max(n.extended().Trace.Len(), second.extended().Trace.Len()) {
 		a, b := n.End(), second.End()
 		if a.Label != b.Label && a.Kind != verdict.Pending && b.Kind != verdict.Pending {
 			return names[0] + ": " + a.Label + ". " + names[1] + ": " + b.Label, captions
@@ -90,8 +90,8 @@ const (
 	fails
 )
 
-func (n Narrative) weightAt(step int) weight {
-	switch f := n.forecast(); {
+func (n Commentary) weightAt(step int) weight {
+	switch f := n.extended(); {
 	case n.Step < step:
 		return hasEnded
 	case n.failsAt(step):
@@ -113,9 +113,9 @@ func differByThePatch(a, b engine.Setup) bool {
 
 // captionPair returns the captions of both runs at the later of their two steps. If the tail of a run has ended
 // before that step, its caption says why the tail ended.
-func (n Narrative) captionPair(second Narrative) (captions [2]string) {
-	for i, run := range []Narrative{n, second} {
-		switch f := run.forecast(); {
+func (n Commentary) captionPair(second Commentary) (captions [2]string) {
+	for i, run := range []Commentary{n, second} {
+		switch f := run.extended(); {
 		case run.Step < max(n.Step, second.Step):
 			captions[i] = f.StopLine()
 		case run.Step > 0 && run.failsAt(run.Step) && f.Trace.KeyEvent(run.Step).Name == "":
@@ -130,7 +130,7 @@ func (n Narrative) captionPair(second Narrative) (captions [2]string) {
 
 // DescribeDifference returns a difference between two runs of an opened file as "value: old → new". second names
 // the run that has the new value.
-func (n Narrative) DescribeDifference(d compare.Difference, second string) string {
+func (n Commentary) DescribeDifference(d compare.Difference, second string) string {
 	if d.Missed != "" {
 		return d.Says(n.scenario(), second)
 	}
@@ -146,8 +146,8 @@ func (n Narrative) DescribeDifference(d compare.Difference, second string) strin
 
 // Status returns the few words above one of two compared diagrams, such as "a latent defect". They may be "". Only
 // n.Account and n.Step need to be set.
-func (n Narrative) Status() (fix.Tone, string) {
-	f := n.forecast()
+func (n Commentary) Status() (fix.Tone, string) {
+	f := n.extended()
 	if f != nil {
 		return tones[f.Sign(n.Step)], describeStatus(f, n.Step)
 	}

@@ -89,7 +89,7 @@ func testPartialUpgrades(t *testing.T, s *engine.Scenario, settings string, runs
 // randomPartialRun returns the first events of a preset, with the patch on some of its nodes but not on all.
 func randomPartialRun(s *engine.Scenario, settings string, random *rand.Rand) (at address.Address, ok bool) {
 	setup, events, _ := s.Preset(s.Presets[random.IntN(len(s.Presets))].Name)
-	setup, _ = compare.WithRole(setup, engine.SetupShipped)
+	setup, _ = compare.WithRole(setup, engine.SetupUnpatched)
 	setup, err := setup.Read(settings)
 	if err != nil {
 		return at, false

@@ -13,13 +13,13 @@ import (
 
 // NewPlain is like [NewSaved], for a run that has banners but no story. That is the run of an opened file, or of a
 // model that panics when its story is told.
-func NewPlain(account *analysis.Result) Narrative {
-	return Narrative{Account: account, Timeline: timeline.OfTrace(account.At.Scenario, account.Run().Trace), saved: &savedRun{}}
+func NewPlain(result *analysis.Result) Commentary {
+	return Commentary{Result: result, Timeline: timeline.OfTrace(result.At.Scenario, result.Run().Trace), saved: &savedRun{}}
 }
 
 // plainBanner returns the banner of a run without a guide. It uses only the violations, and does not look ahead.
-func (n Narrative) plainBanner(outlook string) Banner {
-	r := n.Account.Run()
+func (n Commentary) plainBanner(outlook string) Banner {
+	r := n.Result.Run()
 	b := n.describeUnchecked()
 	switch {
 	case n.scenario().Origin == engine.OriginGraph:
@@ -39,9 +39,9 @@ func (n Narrative) plainBanner(outlook string) Banner {
 
 // numberedEvent returns the event of the step, with the step's number. For a trace or a log, it adds the number that
 // the event has in that file.
-func (n Narrative) numberedEvent() string {
+func (n Commentary) numberedEvent() string {
 	s := n.scenario()
-	t := n.Account.Run().Trace
+	t := n.Result.Run().Trace
 	step := n.Step
 	if step == 0 {
 		return n.describeStart(t.Len())
@@ -58,15 +58,15 @@ func (n Narrative) numberedEvent() string {
 	return strings.TrimSuffix(event, ".")
 }
 
-func (n Narrative) describeUnchecked() Banner {
+func (n Commentary) describeUnchecked() Banner {
 	return Banner{Headline: Headline{Line: n.scenario().Title}, Remark: "There are no properties to check.", RemarkStep: -1}
 }
 
 // describeViolations returns a banner whose line says what the step violates, or else how the replicas compare. Its
 // remark says whether the run has a violation at another step.
-func (n Narrative) describeViolations(outlook string) Banner {
+func (n Commentary) describeViolations(outlook string) Banner {
 	b := Banner{RemarkStep: -1}
-	r := n.Account.Run()
+	r := n.Result.Run()
 	first := n.firstViolation()
 	line, differ := n.Timeline.Band(n.Step).Agreement(n.Step, outlook)
 	b.Headline = markedLine(fix.Good, line)
@@ -95,7 +95,7 @@ func (n Narrative) describeViolations(outlook string) Banner {
 	case first >= 0:
 		b.Tone = fix.Warning
 		b.Remark = sentences.Broke(first)
-	case n.forecast() != nil: // a model may still fail in its tail
+	case n.extended() != nil: // a model may still fail in its tail
 		b.Tone = ""
 	case r.Trace.Len() > 0:
 		b.Remark = "This run violates no property."
@@ -105,13 +105,13 @@ func (n Narrative) describeViolations(outlook string) Banner {
 
 // describeLaterViolation returns the remark before the step at which the run has its violation. In a loop and in a file
 // that is cut, that step is not to blame.
-func (n Narrative) describeLaterViolation(step int) string {
+func (n Commentary) describeLaterViolation(step int) string {
 	if n.scenario().MayLackViolation() {
 		return fmt.Sprintf("The whole run violates a property, but the file is cut after step %d.", step)
 	}
 	switch first, last := n.Timeline.Loop(); {
 	case first == 0:
-		return sentences.BreaksAt(step)
+		return sentences.ViolatesAt(step)
 	case first == last:
 		return fmt.Sprintf("Step %d repeats forever, which violates a property.", first)
 	default:
@@ -121,7 +121,7 @@ func (n Narrative) describeLaterViolation(step int) string {
 
 // withoutLongFormula removes the checker's formula from the end of a reason, if the page already shows that formula
 // as the violated property.
-func (n Narrative) withoutLongFormula(reason string) string {
+func (n Commentary) withoutLongFormula(reason string) string {
 	if d := n.scenario().Definition; d != nil && d.Name == "" {
 		reason, _, _ = strings.Cut(reason, ", where ")
 	}
@@ -130,8 +130,8 @@ func (n Narrative) withoutLongFormula(reason string) string {
 
 // describeGraphState returns the banner for a step in an opened state graph. It never says that all is well, because
 // only the checker's finding is known.
-func (n Narrative) describeGraphState() Banner {
-	r := n.Account.Run()
+func (n Commentary) describeGraphState() Banner {
+	r := n.Result.Run()
 	if v, ok := r.ViolationAt(n.Step); ok {
 		return Banner{Headline: markedLine(fix.Bad, v.Reason+"."), RemarkStep: -1}
 	}
@@ -149,7 +149,7 @@ func (n Narrative) describeGraphState() Banner {
 	switch first := b.RemarkStep; {
 	case first > n.Step:
 		b.Headline = markedLine(fix.Warning, b.Line)
-		b.Remark = sentences.BreaksAt(first)
+		b.Remark = sentences.ViolatesAt(first)
 	case first >= 0:
 		b.Headline = markedLine(fix.Warning, b.Line)
 		b.Remark = sentences.Broke(first)
@@ -159,11 +159,11 @@ func (n Narrative) describeGraphState() Banner {
 
 // undefinedProperty returns the name of the property that the step violates if the opened files lack its
 // definition, and otherwise "".
-func (n Narrative) undefinedProperty() string {
+func (n Commentary) undefinedProperty() string {
 	s := n.scenario()
-	v, isViolated := n.Account.Run().ViolationAt(n.Step)
+	v, isViolated := n.Result.Run().ViolationAt(n.Step)
 	if s.Finding != nil {
-		v.Title = s.Finding.Rule
+		v.Title = s.Finding.Title
 	}
 	isDescription := strings.Contains(v.Title, " ") // the file names no property
 	lacksDefinition := s.FromFile() && s.Definition == nil
@@ -174,8 +174,8 @@ func (n Narrative) undefinedProperty() string {
 }
 
 // firstViolation returns the step of the run's first violation, or -1.
-func (n Narrative) firstViolation() int {
-	if v, ok := n.Account.Run().FirstViolation(); ok {
+func (n Commentary) firstViolation() int {
+	if v, ok := n.Result.Run().FirstViolation(); ok {
 		return v.Step
 	}
 	return -1

@@ -18,15 +18,15 @@ type Remark struct {
 
 // Remarks returns the cause, the patch, and how the run ends with all nodes patched. It returns nil until the run has
 // failed, or a patch has brought it to a good end.
-func (n Narrative) Remarks() []Remark {
+func (n Commentary) Remarks() []Remark {
 	e := n.explain()
 	if e == nil {
 		return nil
 	}
 	all := n.explanationRemarks(e)
-	patched, hasPatch := compare.WithRole(n.forecast().Setup, engine.SetupPatched)
+	patched, hasPatch := compare.WithRole(n.extended().Setup, engine.SetupPatched)
 	title := " This run, with all nodes patched"
-	if n.forecast().MayUpgrade() { // nodes that were upgraded during the run may all be patched by now, and still fail
+	if n.extended().MayUpgrade() { // nodes that were upgraded during the run may all be patched by now, and still fail
 		title += " from the start"
 	}
 	for _, box := range n.Verdict.Boxes {
@@ -38,7 +38,7 @@ func (n Narrative) Remarks() []Remark {
 	return all
 }
 
-func (n Narrative) explanationRemarks(e *explanation) []Remark {
+func (n Commentary) explanationRemarks(e *explanation) []Remark {
 	all := n.appendRemark(nil, "▲ The cause", e.why, fix.Warning)
 	switch {
 	case e.isPatchOfHelp():
@@ -50,7 +50,7 @@ func (n Narrative) explanationRemarks(e *explanation) []Remark {
 }
 
 // appendRemark appends a remark, unless it has no text.
-func (n Narrative) appendRemark(all []Remark, title, text string, tone fix.Tone) []Remark {
+func (n Commentary) appendRemark(all []Remark, title, text string, tone fix.Tone) []Remark {
 	text = strings.TrimSpace(text)
 	if text == "" {
 		return all
@@ -61,22 +61,22 @@ func (n Narrative) appendRemark(all []Remark, title, text string, tone fix.Tone)
 // Warnings returns what a picture of this one run would hide. The first warning says that the run's versions fail in
 // another order. The second is the first finding against the patch; its title says if only other runs show it.
 //
-// The finding is omitted while neither the run nor its [Narrative.Remarks] involve a patch. It is also omitted if the
+// The finding is omitted while neither the run nor its [Commentary.Remarks] involve a patch. It is also omitted if the
 // patched run fails for another reason, because a reader would take the finding's evidence to be about that failure.
-func (n Narrative) Warnings() []Remark {
+func (n Commentary) Warnings() []Remark {
 	all := n.appendRemark(nil, "▲ "+otherRunText, n.describeFailingOrder(), fix.Warning)
-	setup := n.forecast().Setup
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	setup := n.extended().Setup
+	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	if setup == unpatched && n.explain() == nil {
 		return all
 	}
-	patched := n.Account.UnderRole(engine.SetupPatched)
-	if patched != nil && patched.Extended.Marks.Failure >= 0 && !findings.IsShownBy(n.Account.At) {
+	patched := n.Result.UnderRole(engine.SetupPatched)
+	if patched != nil && patched.Extended.Marks.Failure >= 0 && !findings.IsShownBy(n.Result.At) {
 		return all
 	}
 	title := findings.Heading
-	if !findings.IsShownBy(n.Account.At) {
+	if !findings.IsShownBy(n.Result.At) {
 		title = inOtherRuns + ": " + sentences.Uncapitalize(title)
 	}
-	return n.appendRemark(all, "▲ "+title, findings.DescribeFirst(n.Account.At), fix.Warning)
+	return n.appendRemark(all, "▲ "+title, findings.DescribeFirst(n.Result.At), fix.Warning)
 }

@@ -20,28 +20,28 @@ type Controls struct {
 	AllSteps   templ.Component // stands above the events
 	OtherOrder templ.Component // stands after the explanation of the cause
 	Onward     templ.Component // follows the outlook or the ending
-	Failing    templ.Component // leads to [Narrative.FailingOrder]
+	Failing    templ.Component // leads to [Commentary.FailingOrder]
 	TicketRun  templ.Component // stands above the events of a short run, and leads to the ticket's run
 	Report     string          // the URL at which a limit of the patch is described
 
 	HidesExplanation bool // the reader should find the cause and the fix without help
 }
 
-// story is a [Narrative] that is ready to render, with its rows, its explanation and the page's controls.
+// story is a [Commentary] that is ready to render, with its rows, its explanation and the page's controls.
 type story struct {
-	Narrative
+	Commentary
 	controls    Controls
 	told, later []row // the rows above and below the explanation; too many above would push it out of sight
 	explanation *explanation
 }
 
 // Render returns the story as HTML. It needs the style sheets story.css and code.css.
-func (n Narrative) Render(c Controls) templ.Component {
+func (n Commentary) Render(c Controls) templ.Component {
 	if n.IsOwn && n.saved == nil { // whoever reads a saved page has not clicked its events
 		n.recentFrom = n.firstRecentStep()
 	}
 	rows := n.rows()
-	s := story{Narrative: n, controls: c, told: rows}
+	s := story{Commentary: n, controls: c, told: rows}
 	if !c.HidesExplanation {
 		s.explanation = n.explain()
 	}
@@ -84,8 +84,8 @@ func (o Outcome) spelledOut() string {
 
 // isOver reports whether the step counts as the end of the run, where a reader wants to know how it ends.
 func (s story) isOver() bool {
-	failsAfterLastRow := s.forecast().Marks.Failure > s.lastStep()
-	endsArranged := s.Account.At.Look.Ending && s.Step >= s.forecast().Own
+	failsAfterLastRow := s.extended().Marks.Failure > s.lastStep()
+	endsArranged := s.Result.At.Look.Ending && s.Step >= s.extended().Own
 	return failsAfterLastRow || endsArranged || s.Step >= s.lastStep() || s.isAtEnd()
 }
 
@@ -102,16 +102,16 @@ func (s story) repeatsItself(box verdict.Box) bool {
 }
 
 // RenderEvents returns only the key events up to the step, as HTML. link has the same role as [Controls.Step].
-func (n Narrative) RenderEvents(link func(int, string, templ.Attributes) templ.Component) templ.Component {
+func (n Commentary) RenderEvents(link func(int, string, templ.Attributes) templ.Component) templ.Component {
 	rows := slices.DeleteFunc(slices.Clone(n.rows()), func(r row) bool { return r.step > n.Step })
 	for i := range rows {
 		rows[i].isCurrent = false // the page's script would scroll to a current row
 	}
-	return story{Narrative: n, controls: Controls{Step: link}}.events(rows)
+	return story{Commentary: n, controls: Controls{Step: link}}.events(rows)
 }
 
 // Code returns the pseudocode at the step with its values, or nil if the model has none.
-func (n Narrative) Code(c Controls) templ.Component {
+func (n Commentary) Code(c Controls) templ.Component {
 	if code := n.code(c, n.FailureStep()); code != nil {
 		return code.Render()
 	}
@@ -127,8 +127,8 @@ func (s story) diff() *pseudocode.Code {
 	return s.code(s.controls, e.failure).Brief(e.patch != "")
 }
 
-func (n Narrative) code(c Controls, failure int) *pseudocode.Code {
-	return pseudocode.Explaining(n.forecast(), n.Step, failure, func(step int) templ.Component { return c.Step(step, "quietlink", nil) })
+func (n Commentary) code(c Controls, failure int) *pseudocode.Code {
+	return pseudocode.Explaining(n.extended(), n.Step, failure, func(step int) templ.Component { return c.Step(step, "quietlink", nil) })
 }
 
 // endingTitle says what the full sentence of the run's outcome is about.

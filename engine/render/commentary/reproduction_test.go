@@ -11,7 +11,7 @@ import (
 func TestOnlyTheReportedFailureReproducesTheTicket(t *testing.T) {
 	for link, want := range map[string]bool{"hdds-17458?p=report": true, "hdds-16832?p=limit-waiting&a=99": false} {
 		at := parse(t, link)
-		at.Setup, _ = compare.WithRole(at.Setup, engine.SetupShipped)
+		at.Setup, _ = compare.WithRole(at.Setup, engine.SetupUnpatched)
 		at.Preset = ""
 		n := tell(nil, at)
 		if got := commentary.Reproduction(n); n.FailureStep() < 0 || (got != "") != want {

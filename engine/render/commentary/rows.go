@@ -33,7 +33,7 @@ const causeTag = "▲ cause"
 
 // tag returns the timeline's mark for a row, followed by a word, such as "+ patch". It returns "" if the row has no
 // tag.
-func (n Narrative) tag(r row) string {
+func (n Commentary) tag(r row) string {
 	switch {
 	case r.look == "effect" && n.hasOtherVersion():
 		return "+ this version"
@@ -41,7 +41,7 @@ func (n Narrative) tag(r row) string {
 		return "+ patch"
 	case r.look != "cause":
 		return ""
-	case n.forecast().Marks.Failure < 0:
+	case n.extended().Marks.Failure < 0:
 		return "▲ defect"
 	}
 	return causeTag
@@ -49,11 +49,11 @@ func (n Narrative) tag(r row) string {
 
 // pageTag is like tag, but calls another version by its name. Scripts may read the tags of the terminal and the text
 // exports, so those stay.
-func (n Narrative) pageTag(r row) string {
+func (n Commentary) pageTag(r row) string {
 	if r.look != "effect" || !n.hasOtherVersion() {
 		return n.tag(r)
 	}
-	for _, flag := range n.forecast().Flags() {
+	for _, flag := range n.extended().Flags() {
 		if flag.Kind == analysis.FlagActs {
 			return "+ " + strings.TrimSuffix(flag.Label, " takes effect")
 		}
@@ -62,11 +62,11 @@ func (n Narrative) pageTag(r row) string {
 }
 
 // colourOf returns the CSS class of a row's number. A version that does not prevent the failure is not green.
-func (n Narrative) colourOf(r row) string {
+func (n Commentary) colourOf(r row) string {
 	if r.isRoutine {
 		return "routine"
 	}
-	if r.look == "effect" && n.forecast().Marks.Failure >= 0 {
+	if r.look == "effect" && n.extended().Marks.Failure >= 0 {
 		return ""
 	}
 	return r.look
@@ -81,7 +81,7 @@ func (r row) String() string {
 
 // rows returns the rows to show: the key events near the step, and all rows with a look, such as a failure, however
 // far away they are. Consecutive rows with the same text are merged.
-func (n Narrative) rows() (all []row) {
+func (n Commentary) rows() (all []row) {
 	events := n.keyEvents()
 	next, _ := slices.BinarySearchFunc(events, n.Step+1, func(r row, step int) int { return r.step - step })
 	for i, r := range events {
@@ -111,11 +111,11 @@ func (n Narrative) rows() (all []row) {
 }
 
 // keyEvents returns all rows of the story. Their texts are empty unless the run is saved.
-func (n Narrative) keyEvents() (all []row) {
+func (n Commentary) keyEvents() (all []row) {
 	if n.saved != nil && n.saved.rows != nil {
 		return n.saved.rows
 	}
-	t := n.forecast().Trace
+	t := n.extended().Trace
 	last := n.lastStep()
 	isListed := map[int]bool{}
 	for _, e := range n.Timeline.Events {
@@ -127,7 +127,7 @@ func (n Narrative) keyEvents() (all []row) {
 		for _, step := range steps {
 			r := row{step: step, look: look}
 			isAboutAll := look == "converged" || look == "recovered"
-			isBareFailure := look == "failure" && step > 0 && !n.Account.Summarize(step).TellsEvent
+			isBareFailure := look == "failure" && step > 0 && !n.Result.Summarize(step).TellsEvent
 			omitsEvent := isAboutAll || isBareFailure // the event then gets a row of its own
 			if omitsEvent && (t.KeyEvent(step).Name != "" || n.listsAnyEvent(step) || n.isRecent(step)) {
 				all = append(all, row{step: step})
@@ -153,16 +153,16 @@ func (n Narrative) keyEvents() (all []row) {
 
 // listsAnyEvent reports whether a step gets a row even if its event is routine. The last step of a reader's own run
 // does. If the model names no key events, so does every step that happened.
-func (n Narrative) listsAnyEvent(step int) bool {
-	if n.IsOwn && step == n.forecast().Own {
+func (n Commentary) listsAnyEvent(step int) bool {
+	if n.IsOwn && step == n.extended().Own {
 		return true
 	}
-	return !n.Timeline.HasRoutine && n.forecast().Trace.Steps[step].Happened()
+	return !n.Timeline.HasRoutine && n.extended().Trace.Steps[step].Happened()
 }
 
 // isRecent reports whether a step has happened, and is among the last few that the story lists.
-func (n Narrative) isRecent(step int) bool {
-	return n.recentFrom > 0 && step >= n.recentFrom && n.forecast().Trace.Steps[step].Happened()
+func (n Commentary) isRecent(step int) bool {
+	return n.recentFrom > 0 && step >= n.recentFrom && n.extended().Trace.Steps[step].Happened()
 }
 
 // firstRecentStep returns the first of the last few steps that a reader has added to a preset, or to the empty run.
@@ -170,24 +170,24 @@ func (n Narrative) isRecent(step int) bool {
 // Old steps leave the list in groups, so that most clicks only add a row at its end and move no other row: a run of 7
 // steps lists 1 to 7, and a run of 8 to 11 steps begins with step 5. The step shown plays no part, so Back changes no
 // row.
-func (n Narrative) firstRecentStep() int {
+func (n Commentary) firstRecentStep() int {
 	given := 0
-	if preset, lastStep := n.Account.Preset(); preset != "" {
+	if preset, lastStep := n.Result.Preset(); preset != "" {
 		given = lastStep
 	}
-	added := n.forecast().Own - given
+	added := n.extended().Own - given
 	omittedGroups := max(0, added/minRecentSteps-1)
 	return given + omittedGroups*minRecentSteps + 1
 }
 
-func (n Narrative) describeRow(r row) string {
+func (n Commentary) describeRow(r row) string {
 	switch r.look {
 	case "failure":
-		return n.capitalize(n.Account.Summarize(r.step).Failure)
+		return n.capitalize(n.Result.Summarize(r.step).Failure)
 	case "converged":
 		return convergedText
 	case "recovered":
-		if !n.Account.Summarize(r.step).ChecksRecovery {
+		if !n.Result.Summarize(r.step).ChecksRecovery {
 			return "The property holds again"
 		}
 		return "The system has recovered"

@@ -17,13 +17,13 @@ import (
 // routineSteps are ten steps of HDDS-17458, none of which is a key event.
 var routineSteps = strings.Split("a1.a1.a2.a2.s1.f1.f1.s2.f2.f2", ".")
 
-func ownRun(t *testing.T, length int, more string) commentary.Narrative {
+func ownRun(t *testing.T, length int, more string) commentary.Commentary {
 	t.Helper()
 	return tell(nil, parse(t, "hdds-17458?e="+strings.Join(routineSteps[:length], ".")+more))
 }
 
 // listedSteps returns the steps of the rows that the story of a page has.
-func listedSteps(t *testing.T, n commentary.Narrative) (steps []int) {
+func listedSteps(t *testing.T, n commentary.Commentary) (steps []int) {
 	t.Helper()
 	link := func(step int, class string, _ templ.Attributes) templ.Component {
 		return templ.Raw("<" + class + " " + strconv.Itoa(step) + ">")
@@ -42,7 +42,7 @@ func listedSteps(t *testing.T, n commentary.Narrative) (steps []int) {
 func TestStoryListsAReadersLastSteps(t *testing.T) {
 	for _, c := range []struct {
 		name  string
-		story commentary.Narrative
+		story commentary.Commentary
 		want  []int
 	}{
 		{name: "the first clicks leave a trace", story: ownRun(t, 4, ""), want: []int{1, 2, 3, 4}},
@@ -73,11 +73,11 @@ func TestStoryOmitsTheRoutineOfAContinuedPreset(t *testing.T) {
 // Whoever receives a run has not clicked its events, and gets the key events and the sender's last step.
 func TestSharedStoryOmitsRoutineSteps(t *testing.T) {
 	own := ownRun(t, 4, "")
-	saved := commentary.NewSaved(analysis.Analyze(nil, own.Account.At))
+	saved := commentary.NewSaved(analysis.Analyze(nil, own.Result.At))
 	if got := listedSteps(t, saved); got[0] != 4 {
 		t.Errorf("the saved page lists the steps %v, want them to begin with 4", got)
 	}
-	if got := commentary.NewOutline(own.Account).Events; len(got) != 1 {
+	if got := commentary.NewOutline(own.Result).Events; len(got) != 1 {
 		t.Errorf("the text for a ticket has the events %q, want only the last", got)
 	}
 	if got := strings.Count(own.Text(), "applies entry"); got != 1 {

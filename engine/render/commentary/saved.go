@@ -12,7 +12,7 @@ import (
 )
 
 // maxRetoldSteps is the greatest length of a saved run that gets a new story at every step. See
-// [Narrative.KeepsStory].
+// [Commentary.KeepsStory].
 const maxRetoldSteps = 150
 
 // savedRun caches what all steps of a saved run share, because computing each part takes a pass over the whole run.
@@ -24,11 +24,11 @@ type savedRun struct {
 
 // NewSaved returns the narrative of a run to which the reader cannot add events. It includes the tail. Its boxes give
 // endings, which are the same at every step, so changing Step starts no search.
-func NewSaved(account *analysis.Result) Narrative {
-	n := New(verdict.OfEnding(account))
-	f := account.Extended
+func NewSaved(result *analysis.Result) Commentary {
+	n := New(verdict.OfEnding(result))
+	f := result.Extended
 	n.Step = 0
-	n.Timeline = timeline.OfForecast(f)
+	n.Timeline = timeline.OfExtendedRun(f)
 	n.saved = &savedRun{band: band.OfOutcomes(f, f.Trace.Len()), flags: f.Flags()}
 	n.saved.rows = n.keyEvents()
 	for i, r := range n.saved.rows {
@@ -40,9 +40,9 @@ func NewSaved(account *analysis.Result) Narrative {
 // SavedOutcomes returns what the boxes of the step page say at the account's step, keyed by setup. A saved file shows
 // them at other steps too, so an outlook says "from step 7" rather than "from here". It returns nil if a search is
 // pending.
-func SavedOutcomes(account *analysis.Result) map[engine.Setup]Outcome {
-	n := New(verdict.Of(account))
-	if account.IsPending() {
+func SavedOutcomes(result *analysis.Result) map[engine.Setup]Outcome {
+	n := New(verdict.Of(result))
+	if result.IsPending() {
 		return nil
 	}
 	all := map[engine.Setup]Outcome{}
@@ -54,8 +54,8 @@ func SavedOutcomes(account *analysis.Result) map[engine.Setup]Outcome {
 
 // KeepsStory reports whether the step can reuse the story of the previous step. That is so for a routine step of a
 // long run.
-func (n Narrative) KeepsStory() bool {
-	f := n.forecast()
+func (n Commentary) KeepsStory() bool {
+	f := n.extended()
 	step := n.Step
 	isAtEdge := slices.Contains([]int{0, n.presetEnd(), n.presetEnd() + 1, n.lastStep()}, step)
 	if n.lastStep() <= maxRetoldSteps || isAtEdge {
@@ -65,17 +65,17 @@ func (n Narrative) KeepsStory() bool {
 	return !hasRow && f.At(step) == f.At(step-1)
 }
 
-func (n Narrative) band() *band.Band {
+func (n Commentary) band() *band.Band {
 	if n.saved != nil {
 		return n.saved.band
 	}
-	return band.OfOutcomes(n.forecast(), n.Step)
+	return band.OfOutcomes(n.extended(), n.Step)
 }
 
-func (n Narrative) hasFlag(kind analysis.FlagKind, step int) bool {
+func (n Commentary) hasFlag(kind analysis.FlagKind, step int) bool {
 	matches := func(flag analysis.Flag) bool { return flag.Kind == kind && flag.Step == step }
 	if n.saved != nil {
 		return slices.ContainsFunc(n.saved.flags, matches)
 	}
-	return slices.ContainsFunc(n.forecast().Flags(), matches)
+	return slices.ContainsFunc(n.extended().Flags(), matches)
 }

@@ -13,12 +13,12 @@ import (
 // PatchedSteps returns the range of steps that "Now with the patch" plays in the patched run. first is the step
 // before the patch takes effect. last is the end of the tail, or the first failure if the patched run fails too. ok
 // is false unless the run has failed by the step shown, lacks the patch, and would have gone differently with it.
-func (n Narrative) PatchedSteps() (first, last int, ok bool) {
-	if failure := n.forecast().Marks.Failure; failure < 0 || failure > n.Step {
+func (n Commentary) PatchedSteps() (first, last int, ok bool) {
+	if failure := n.extended().Marks.Failure; failure < 0 || failure > n.Step {
 		return 0, 0, false
 	}
-	patched := n.Account.UnderRole(engine.SetupPatched)
-	if patched == nil || patched == n.Account || n.hasPatchEverywhere() {
+	patched := n.Result.UnderRole(engine.SetupPatched)
+	if patched == nil || patched == n.Result || n.hasPatchEverywhere() {
 		return 0, 0, false
 	}
 	first, last = StepsOfPatch(patched.Extended)
@@ -27,8 +27,8 @@ func (n Narrative) PatchedSteps() (first, last int, ok bool) {
 
 // hasPatchEverywhere reports whether every patch switch is on at the step. Besides the patch itself, that is so after an
 // upgrade, and for a version that contains the patch.
-func (n Narrative) hasPatchEverywhere() bool {
-	f := n.forecast()
+func (n Commentary) hasPatchEverywhere() bool {
+	f := n.extended()
 	for _, p := range compare.Patches(f.Setup) {
 		if _, isPatched := diagram.NodeVersion(f.Setup, f.Trace, n.Step, p.Switch.Component); !isPatched {
 			return false
@@ -37,7 +37,7 @@ func (n Narrative) hasPatchEverywhere() bool {
 	return true
 }
 
-// StepsOfPatch returns the range of [Narrative.PatchedSteps] for any patched run.
+// StepsOfPatch returns the range of [Commentary.PatchedSteps] for any patched run.
 func StepsOfPatch(f *analysis.ExtendedRun) (first, last int) {
 	last = min(f.Trace.Len(), address.MaxEvents)
 	if f.Marks.Failure >= 0 {
@@ -48,9 +48,9 @@ func StepsOfPatch(f *analysis.ExtendedRun) (first, last int) {
 
 // PatchOpening returns the two lines with which "Now with the patch" begins at a step, separated by a line
 // break. The second says what the patch does, and is empty if the failure has nothing to do with it.
-func (n Narrative) PatchOpening(first int) string {
+func (n Commentary) PatchOpening(first int) string {
 	opening := fmt.Sprintf("Back to step %d, now with the patch\n", first)
-	if s := n.Account.Summarize(n.forecast().Marks.Failure); s.Patch != "" && !s.IsOtherProblem && !n.hasOtherVersion() {
+	if s := n.Result.Summarize(n.extended().Marks.Failure); s.Patch != "" && !s.IsOtherProblem && !n.hasOtherVersion() {
 		opening += "The patch: " + n.spell(s.Patch)
 	}
 	return opening
@@ -60,7 +60,7 @@ func (n Narrative) PatchOpening(first int) string {
 // Package headline uses the same name for the button that leads to that preset.
 const consequencePreset = "visible-again"
 
-func (n Narrative) consequence() engine.Preset {
+func (n Commentary) consequence() engine.Preset {
 	for _, preset := range n.scenario().Presets {
 		if preset.Name == consequencePreset {
 			return preset
@@ -70,8 +70,8 @@ func (n Narrative) consequence() engine.Preset {
 }
 
 // showsConsequence reports whether the step is the last step of consequencePreset, in that preset's own setup.
-func (n Narrative) showsConsequence() bool {
-	at := n.Account.At
+func (n Commentary) showsConsequence() bool {
+	at := n.Result.At
 	setup, events, err := n.scenario().Preset(consequencePreset)
 	isThatRun := err == nil && at.Preset == consequencePreset && at.Setup == setup
 	return isThatRun && n.Step == len(events)

@@ -12,7 +12,7 @@ import (
 const lineWidth = 100 // characters
 
 // Text returns the story up to the step as plain lines, with the outcome in each version.
-func (n Narrative) Text() string {
+func (n Commentary) Text() string {
 	var b strings.Builder
 	writeParagraph(&b, "", n.scenario().Premise)
 	b.WriteString("\n")
@@ -36,7 +36,7 @@ func (n Narrative) Text() string {
 	}
 	writeParagraph(&b, otherRunText+". ", n.describeFailingOrder())
 	writeParagraph(&b, "", n.origin())
-	if f := n.forecast(); f.Marks.Unfit >= 0 {
+	if f := n.extended(); f.Marks.Unfit >= 0 {
 		writeParagraph(&b, "", fmt.Sprintf("This run is infeasible at step %d: %s.", f.Marks.Unfit, f.Trace.Steps[f.Marks.Unfit].Reason))
 	}
 	for i, o := range n.Outcomes() {

@@ -11,11 +11,11 @@ import (
 
 // Estimated widths in the rows of an opened trace.
 const (
-	alignedLetter   textwidth.Em = 0.52
-	alignedPadding  textwidth.Em = 1.6
-	alignedSignRoom textwidth.Em = 20
-	alignedRoom     textwidth.Em = 60 // of one column
-	phoneRoom       textwidth.Em = 26
+	alignedLetter    textwidth.Em = 0.52
+	alignedPadding   textwidth.Em = 1.6
+	alignedSignWidth textwidth.Em = 20
+	alignedWidth     textwidth.Em = 60 // of one column
+	phoneWidth       textwidth.Em = 26
 )
 
 // newAlignedTable returns the table that lines up the processes of an opened trace, or nil if the stage shows none.
@@ -34,7 +34,7 @@ func (r *renderer) newAlignedTable() *shownTable {
 		c := r.newAlignedColumn(aligned)
 		rows := t.rowsIn([]*column{c.column})
 		i := 0
-		for i < len(t.sections) && (widths[i]+c.width > laterSectionRoom || !slices.Equal(t.sections[i].rows, rows)) {
+		for i < len(t.sections) && (widths[i]+c.width > laterSectionWidth || !slices.Equal(t.sections[i].rows, rows)) {
 			i++
 		}
 		if i == len(t.sections) {
@@ -49,7 +49,7 @@ func (r *renderer) newAlignedTable() *shownTable {
 	if t.sections == nil {
 		return nil
 	}
-	need = max(need, alignedRoom*2/3)
+	need = max(need, alignedWidth*2/3)
 	for i, width := range widths {
 		t.sections[i].spare = max(0, need-1.5*width)
 	}
@@ -76,11 +76,11 @@ func (r *renderer) newAlignedColumn(a scene.AlignedColumn) shownColumn {
 	c := shownColumn{column: &column{Place: scene.Place{Title: a.Path, Key: a.Path}}, sign: r.alignedSign(a)}
 	caption := max(1.2*textwidth.Of(a.Path), signWidth) // with a margin, because a tablet narrows the column
 	if a.IsSequence {
-		caption = textwidth.Of(a.Path) + alignedSignRoom
+		caption = textwidth.Of(a.Path) + alignedSignWidth
 		c.heads, c.comparison.Slots = alignedHeads(a)
 	}
 	slots := textwidth.Em(len(a.Slots)) * (textwidth.Em(a.Width)*alignedLetter + alignedPadding)
-	c.width = textwidth.Em(math.Ceil(float64(min(max(caption, slots)+columnGap, alignedRoom))))
+	c.width = textwidth.Em(math.Ceil(float64(min(max(caption, slots)+columnGap, alignedWidth))))
 	for _, n := range r.Scene.Nodes {
 		cell := shownCell{node: n}
 		var place *scene.Place
@@ -96,7 +96,7 @@ func (r *renderer) newAlignedColumn(a scene.AlignedColumn) shownColumn {
 		c.sign.class,
 		textIf(!a.IsSequence, "headless"),
 		textIf(a.Lines > 2, "tall"),
-		textIf(a.IsSequence && slots > phoneRoom, "packed"),
+		textIf(a.IsSequence && slots > phoneWidth, "packed"),
 	)
 	return c
 }

@@ -14,11 +14,11 @@ import (
 // An Annotator adds the highlights that depend on the whole run, not only on one step. It is not
 // safe for concurrent use.
 type Annotator struct {
-	account  *analysis.Result
-	forecast *analysis.ExtendedRun
-	shipped  *analysis.ExtendedRun // the same events without the patch; nil unless the run has the patch
-	focus    initialFocus
-	cure     func() cure // lazy, since it draws many steps
+	result    *analysis.Result
+	extended  *analysis.ExtendedRun
+	unpatched *analysis.ExtendedRun // the same events without the patch; nil unless the run has the patch
+	focus     initialFocus
+	cure      func() cure // lazy, since it draws many steps
 
 	preset *presetRun // the preset that the run follows or has branched off from, or nil
 }
@@ -26,41 +26,41 @@ type Annotator struct {
 // An initialFocus says what a small screen shows first. It is the same for all steps of a run, so
 // that nothing moves between them.
 type initialFocus struct {
-	harmPlaces []placeKey // the places that show the failure and its cause
-	firstNode  string     // the key of the replica with the failure
+	failingPlaces []placeKey // the places that show the failure and its cause
+	firstNode     string     // the key of the replica with the failure
 }
 
 // NewAnnotator returns an annotator for the account's run, without starting a search. If the account
 // has no forecast, as for an opened file, the annotator does nothing.
-func NewAnnotator(account *analysis.Result) *Annotator {
-	a := &Annotator{account: account, forecast: account.Extended}
-	if a.forecast == nil {
+func NewAnnotator(result *analysis.Result) *Annotator {
+	a := &Annotator{result: result, extended: result.Extended}
+	if a.extended == nil {
 		return a
 	}
-	a.preset = findPreset(account)
+	a.preset = findPreset(result)
 	a.cure = sync.OnceValue(a.findCure)
-	if differsOnlyByPatch(a.forecast.Setup) {
-		if shipped := account.UnderRole(engine.SetupShipped); shipped != nil {
-			a.shipped = shipped.Extended
+	if differsOnlyByPatch(a.extended.Setup) {
+		if unpatched := result.UnderRole(engine.SetupUnpatched); unpatched != nil {
+			a.unpatched = unpatched.Extended
 		}
 	}
-	a.focus = firstHarmFocus(a.forecast)
-	if a.focus.harmPlaces == nil && a.shipped != nil {
-		a.focus = firstHarmFocus(a.shipped)
+	a.focus = firstFailureFocus(a.extended)
+	if a.focus.failingPlaces == nil && a.unpatched != nil {
+		a.focus = firstFailureFocus(a.unpatched)
 	}
 	return a
 }
 
-// Annotate adds to s, the stage of the given step, everything that depends on the whole run. It calls [Stage.Judge],
+// Annotate adds to s, the stage of the given step, everything that depends on the whole run. It calls [Diagram.Judge],
 // gives a preset its columns, and makes a small screen show the failure first. If the run ends well, it also
 // highlights the values that the patch has kept correct and the values on which the replicas have converged.
-// The item that is red without the patch becomes green: see [Stage.Cure].
-func (a *Annotator) Annotate(s *Stage, step int) {
-	if a.forecast == nil {
+// The item that is red without the patch becomes green: see [Diagram.Cure].
+func (a *Annotator) Annotate(s *Diagram, step int) {
+	if a.extended == nil {
 		return
 	}
-	flagByOutcome(s.Scene, a.forecast, step)
-	if f := a.forecast; step == f.Trace.Len() && f.End == analysis.Well && f.Stop == analysis.AtModelBound {
+	flagByOutcome(s.Scene, a.extended, step)
+	if f := a.extended; step == f.Trace.Len() && f.End == analysis.Well && f.Stop == analysis.AtModelBound {
 		s.Judge(analysis.Healed) // The run has only reached a bound of the model, so unfinished work is not flagged.
 	}
 	s.preset = a.preset
@@ -68,26 +68,26 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	s.initialFocus = a.focus
 	s.cureNow = func() cure { return a.cureAt(step) }
 	a.labelVersions(s, step)
-	if run := a.forecast.Replicas(); run.HasData() {
+	if run := a.extended.Replicas(); run.HasData() {
 		s.comparison = func() *replicas.Step { return run.At(step) }
 	}
-	if a.forecast.At(step) == analysis.Failed && len(a.forecast.Trace.Breaks(step)) > 0 {
+	if a.extended.At(step) == analysis.Failed && len(a.extended.Trace.Breaks(step)) > 0 {
 		s.subject = spot{} // the failure's badge is the only strong highlight of this step
 	}
-	if !a.forecast.EndsWell() {
+	if !a.extended.EndsWell() {
 		return
 	}
-	if a.shipped != nil {
+	if a.unpatched != nil {
 		s.patchEffects = a.patchEffectsAt(s.Scene, step)
 	}
-	if step == a.forecast.Marks.Acts && s.subject == (spot{}) && s.patchEffects != nil {
+	if step == a.extended.Marks.Acts && s.subject == (spot{}) && s.patchEffects != nil {
 		s.subject = s.patchEffects[0].spot
 	}
-	s.hasConverged = a.forecast.HasConverged(step)
+	s.hasConverged = a.extended.HasConverged(step)
 	if s.hasConverged { // converged replicas should look alike, so keep only the most important note on the patch
 		s.patchEffects = s.patchEffects[:min(1, len(s.patchEffects))]
 	}
-	endsRightlyApart := a.forecast.Marks.Agree < 0 && step == a.forecast.Trace.Len() && a.forecast.DiffersRightly(step)
+	endsRightlyApart := a.extended.Marks.Agree < 0 && step == a.extended.Trace.Len() && a.extended.DiffersRightly(step)
 	if s.hasConverged || endsRightlyApart {
 		s.ticked = tickedPlaces(s.Scene)
 	}
@@ -97,10 +97,10 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 // with its own versions, unpatched and patched. So both sides of a comparison show these places, even if only one
 // side fails.
 func (a *Annotator) findPairedPlaces() (places []string) {
-	runs := []*analysis.Result{a.account, a.account.UnderRole(engine.SetupShipped), a.account.UnderRole(engine.SetupPatched)}
+	runs := []*analysis.Result{a.result, a.result.UnderRole(engine.SetupUnpatched), a.result.UnderRole(engine.SetupPatched)}
 	for _, run := range runs {
 		if run != nil && run.Extended != nil {
-			for _, at := range firstHarmFocus(run.Extended).harmPlaces {
+			for _, at := range firstFailureFocus(run.Extended).failingPlaces {
 				places = append(places, at.place)
 			}
 		}
@@ -111,15 +111,15 @@ func (a *Annotator) findPairedPlaces() (places []string) {
 // differsOnlyByPatch reports whether setup differs from the shipped code, and only by running the
 // patch on some or all components.
 func differsOnlyByPatch(setup engine.Setup) bool {
-	shipped, isShipped := compare.WithRole(setup, engine.SetupShipped)
+	unpatched, isUnpatched := compare.WithRole(setup, engine.SetupUnpatched)
 	patched, isPatched := compare.WithRole(setup, engine.SetupPatched)
-	changed := setup.Against(shipped)
-	return isShipped && isPatched && len(changed) > 0 &&
+	changed := setup.Against(unpatched)
+	return isUnpatched && isPatched && len(changed) > 0 &&
 		!slices.ContainsFunc(changed, func(a engine.Assignment) bool { return patched.Get(a.Key) != a.Choice })
 }
 
 // sceneFlaggedByOutcome returns the scene of a step, in which the values that violate a property are flagged to
-// suit the step's outcome, as [Stage.Judge] describes.
+// suit the step's outcome, as [Diagram.Judge] describes.
 func sceneFlaggedByOutcome(f *analysis.ExtendedRun, step int) scene.Scene {
 	drawing := flaggedSceneAt(f.Trace, step)
 	flagByOutcome(drawing, f, step)
@@ -130,41 +130,41 @@ func sceneFlaggedByOutcome(f *analysis.ExtendedRun, step int) scene.Scene {
 // scene. It compares with the same step of the unpatched run, or with a later step if that run has
 // not failed yet.
 func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect {
-	end := a.shipped.Trace.Len()
-	acts := a.forecast.Marks.Acts
-	harm := a.shipped.Marks.Failure
-	beside := sceneFlaggedByOutcome(a.shipped, min(step, end))
+	end := a.unpatched.Trace.Len()
+	acts := a.extended.Marks.Acts
+	failure := a.unpatched.Marks.Failure
+	beside := sceneFlaggedByOutcome(a.unpatched, min(step, end))
 	if beside.HasFlag(scene.Harm) || beside.HasFlag(scene.Cause) {
 		return findPatchEffects(patched, beside, beside)
 	}
 	switch {
-	case step == a.forecast.Trace.Len(): // this run has ended, so compare with the end of the other
-		beside = sceneFlaggedByOutcome(a.shipped, end)
-	case acts >= 0 && acts <= step && step < harm: // the failure is yet to come, so compare the spots that it will flag
-		harmed := sceneFlaggedByOutcome(a.shipped, harm)
-		if saved := findPatchEffects(patched, beside, harmed); saved != nil || harm <= a.shipped.Own {
+	case step == a.extended.Trace.Len(): // this run has ended, so compare with the end of the other
+		beside = sceneFlaggedByOutcome(a.unpatched, end)
+	case acts >= 0 && acts <= step && step < failure: // the failure is yet to come, so compare the spots that it will flag
+		failed := sceneFlaggedByOutcome(a.unpatched, failure)
+		if saved := findPatchEffects(patched, beside, failed); saved != nil || failure <= a.unpatched.Own {
 			return saved
 		}
-		beside = harmed // the unpatched code skips events of this run, and fails only in its tail
+		beside = failed // the unpatched code skips events of this run, and fails only in its tail
 	}
 	return findPatchEffects(patched, beside, beside)
 }
 
-// firstHarmFocus returns what a small screen shows first: the places of the run's first failure and of
+// firstFailureFocus returns what a small screen shows first: the places of the run's first failure and of
 // its cause, and the replica concerned. It returns the zero value if there is no failure before the
 // tail, since the tail may change with each event that the reader chooses.
-func firstHarmFocus(f *analysis.ExtendedRun) (focus initialFocus) {
+func firstFailureFocus(f *analysis.ExtendedRun) (focus initialFocus) {
 	step := f.Marks.Failure
 	if step < 0 || step > f.Own {
 		return focus
 	}
 	drawing := sceneFlaggedByOutcome(f, step)
-	harms := flaggedSpots(drawing, scene.Harm)
+	failures := flaggedSpots(drawing, scene.Harm)
 	causes := flaggedSpots(drawing, scene.Cause)
-	for _, at := range slices.Concat(harms[:min(1, len(harms))], causes[:min(1, len(causes))]) {
-		focus.harmPlaces = append(focus.harmPlaces, at.placeKey)
+	for _, at := range slices.Concat(failures[:min(1, len(failures))], causes[:min(1, len(causes))]) {
+		focus.failingPlaces = append(focus.failingPlaces, at.placeKey)
 	}
-	for _, at := range slices.Concat(harms, causes) {
+	for _, at := range slices.Concat(failures, causes) {
 		if drawing.Node(at.node).Size != scene.Outside {
 			focus.firstNode = at.node
 			break
@@ -176,7 +176,7 @@ func firstHarmFocus(f *analysis.ExtendedRun) (focus initialFocus) {
 // Judge adjusts the flags with which the scene marks the values that break a rule. If the step's
 // outcome is [analysis.Failed], it keeps them. If it is [analysis.Healed], it removes them. Otherwise
 // it turns them into [scene.Cause].
-func (s *Stage) Judge(outcome analysis.Outcome) { adjustFlagsToOutcome(s.Scene, outcome) }
+func (s *Diagram) Judge(outcome analysis.Outcome) { adjustFlagsToOutcome(s.Scene, outcome) }
 
 // adjustFlagsToOutcome changes the flags of drawing in place: it keeps them if the outcome is harm,
 // removes them if it is healed, and otherwise turns them into [scene.Cause].

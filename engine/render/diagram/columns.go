@@ -31,7 +31,7 @@ type Column struct {
 
 // Table returns the replicas that the stage draws as rows, and their columns. It returns nothing if
 // all nodes are cards.
-func (s *Stage) Table() (replicas []scene.Node, columns []Column) {
+func (s *Diagram) Table() (replicas []scene.Node, columns []Column) {
 	r := newRenderer(s, Options{})
 	r.isListing = true
 	t := r.newShownTable()
@@ -114,6 +114,6 @@ func withOwnNumber(shown scene.Mark, p scene.Place) scene.Mark {
 
 // AlignedSign returns how the processes of an opened trace compare in a column of its scene, such as
 // "≠ op differs at entry 1". It is empty for a shared variable.
-func (s *Stage) AlignedSign(column scene.AlignedColumn) string {
+func (s *Diagram) AlignedSign(column scene.AlignedColumn) string {
 	return newRenderer(s, Options{}).alignedSign(column).text
 }

@@ -49,7 +49,7 @@ func (r *renderer) hidesValueOf(n scene.Node) bool {
 }
 
 // signOf returns the sign for the comparison of a column, or the zero sign if it has none.
-func (s *Stage) signOf(c replicas.Column) sign {
+func (s *Diagram) signOf(c replicas.Column) sign {
 	switch {
 	case c.Sign() == "":
 		return sign{}

@@ -64,8 +64,8 @@ func TestModelWithoutData(t *testing.T) {
 		{"patched", end, "✓ same", "converged"},
 	} {
 		setup, schedule, _ := s.Preset(c.preset)
-		account := analysis.Analyze(analysis.Replaying(), address.Of(s, setup, schedule))
-		f := account.Extended
+		result := analysis.Analyze(analysis.Replaying(), address.Of(s, setup, schedule))
+		f := result.Extended
 		step := c.step
 		if f.Replicas().HasData() {
 			t.Fatal("this test needs a model without Data")
@@ -74,7 +74,7 @@ func TestModelWithoutData(t *testing.T) {
 			step = f.Trace.Len()
 		}
 		drawn := diagram.New(s, f.Trace, step, step)
-		diagram.NewAnnotator(account).Annotate(drawn, step)
+		diagram.NewAnnotator(result).Annotate(drawn, step)
 		if _, columns := drawn.Table(); !slices.ContainsFunc(columns, func(column diagram.Column) bool { return column.Sign == c.sign }) {
 			t.Errorf("%s at %d: no column says %q", c.preset, step, c.sign)
 		}

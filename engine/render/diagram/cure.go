@@ -29,7 +29,7 @@ type cure struct {
 // Cure returns the item that the stage draws solid green, because the same run fails there without the patch.
 // node is the key of its node, place the ID of its place, and item its index there. failure is what the item says
 // without the patch, or "" if the stage has no such item. Only an [Annotator] gives a stage one.
-func (s *Stage) Cure() (node, place string, item int, failure string) {
+func (s *Diagram) Cure() (node, place string, item int, failure string) {
 	if s.cureNow == nil {
 		return "", "", 0, ""
 	}
@@ -86,12 +86,12 @@ func (a *Annotator) findCure() cure {
 // curedRuns returns the run and its unpatched replay, if the patch prevents a failure of that replay. Otherwise it
 // returns nil twice. It reads both from their accounts, because a search may have settled them since NewAnnotator.
 func (a *Annotator) curedRuns() (patched, unpatched *analysis.ExtendedRun) {
-	patched = a.account.Extended
+	patched = a.result.Extended
 	allPatched, _ := compare.WithRole(patched.Setup, engine.SetupPatched)
-	if a.shipped == nil || patched.Setup != allPatched {
+	if a.unpatched == nil || patched.Setup != allPatched {
 		return nil, nil // whether another fix or a partial patch really succeeds is decided in package verdict
 	}
-	unpatched = a.account.UnderRole(engine.SetupShipped).Extended
+	unpatched = a.result.UnderRole(engine.SetupUnpatched).Extended
 	if unpatched.Marks.Failure < 0 || patched.Marks.Acts < 0 {
 		return nil, nil
 	}
@@ -163,7 +163,7 @@ func (r *renderer) cureOfFailed() cure {
 		return cure{}
 	}
 	c := contrastItem(r.Scene, r.Failed, red[0])
-	if r.shippedNoteAt(c.spot) == "" {
+	if r.unpatchedNoteAt(c.spot) == "" {
 		return cure{}
 	}
 	return cure{spot: c.spot, failure: c.unpatched, isBesideFailure: true}

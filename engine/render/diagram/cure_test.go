@@ -25,7 +25,7 @@ type shownCure struct {
 	Failure string
 }
 
-func cureOf(drawn *diagram.Stage) (c shownCure) {
+func cureOf(drawn *diagram.Diagram) (c shownCure) {
 	c.Node, c.Place, _, c.Failure = drawn.Cure()
 	return c
 }
@@ -143,9 +143,9 @@ func testCureStandsOnThePreventedFailure(t *testing.T, runs int) {
 // must first fail with that item in solid red.
 func checkCure(t *testing.T, at address.Address) bool {
 	t.Helper()
-	account := analysis.Analyze(analysis.Replaying(), at)
-	outcome := commentary.NewSaved(account).Outcome()
-	drawn := drawStep(account, account.Extended.Trace.Len())
+	result := analysis.Analyze(analysis.Replaying(), at)
+	outcome := commentary.NewSaved(result).Outcome()
+	drawn := drawStep(result, result.Extended.Trace.Len())
 	green := marked(render(t, drawn.Render(diagram.Options{})), "cured")
 	if green == nil {
 		return false
@@ -153,7 +153,7 @@ func checkCure(t *testing.T, at address.Address) bool {
 	if outcome.Sign != analysis.Good {
 		t.Errorf("%s has a green item, but its box says %q, want ✓", at, outcome)
 	}
-	unpatched := account.UnderRole(engine.SetupShipped)
+	unpatched := result.UnderRole(engine.SetupUnpatched)
 	failure := unpatched.Extended.Marks.Failure
 	if failure < 0 {
 		t.Errorf("%s has a green item, but does not fail without the patch", at)
@@ -166,8 +166,8 @@ func checkCure(t *testing.T, at address.Address) bool {
 	return true
 }
 
-func drawStep(account *analysis.Result, step int) *diagram.Stage {
-	drawn := diagram.New(account.At.Scenario, account.Extended.Trace, step, max(0, step-1))
-	diagram.NewAnnotator(account).Annotate(drawn, step)
+func drawStep(result *analysis.Result, step int) *diagram.Diagram {
+	drawn := diagram.New(result.At.Scenario, result.Extended.Trace, step, max(0, step-1))
+	diagram.NewAnnotator(result).Annotate(drawn, step)
 	return drawn
 }

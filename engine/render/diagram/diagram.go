@@ -14,8 +14,8 @@ import (
 	"interleave/engine/systems"
 )
 
-// Stage is one step of a run, ready to be rendered.
-type Stage struct {
+// Diagram is one step of a run, ready to be rendered.
+type Diagram struct {
 	Scene scene.Scene
 
 	scenario *engine.Scenario
@@ -52,9 +52,9 @@ type Options struct {
 	ID      string // the prefix of element IDs; each stage of a page needs its own
 	Label   string // its name for a screen reader; empty: "the system"
 	Compact bool   // only the essential places, without messages, as for a small picture
-	// Room is the width that a compact stage has for its columns. If it is set, the stage shows the row of
+	// Width is the width that a compact stage has for its columns. If it is set, the stage shows the row of
 	// the Run page, without the least important columns that do not fit.
-	Room textwidth.Em
+	Width textwidth.Em
 	// OmitsSigns leaves out the signs that compare the replicas, such as "om2 lags". Two compact stages can then share
 	// one line of column titles.
 	OmitsSigns bool
@@ -111,8 +111,8 @@ type Options struct {
 
 // New returns the stage for a step of a run. It highlights what has changed since the earlier step since.
 // Pass a trace from [interleave/engine/analysis], so that the flagged failure matches the verdict.
-func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
-	st := &Stage{Scene: flaggedSceneAt(t, step), scenario: s, verdicts: t.Steps[step].Verdicts}
+func New(s *engine.Scenario, t engine.Trace, step, since int) *Diagram {
+	st := &Diagram{Scene: flaggedSceneAt(t, step), scenario: s, verdicts: t.Steps[step].Verdicts}
 	st.before = st.Scene
 	if since != step {
 		st.before = sceneAt(t, since)
@@ -149,8 +149,8 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 
 // Sample returns a stage for two scenes that belong to no run. It shows the scene after, and
 // highlights the actor's node and what differs from the scene before. Nodes that share a place are replicas.
-func Sample(before, after scene.Scene, actor string) *Stage {
-	s := &Stage{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}, replicas: replicaKeys(before)}
+func Sample(before, after scene.Scene, actor string) *Diagram {
+	s := &Diagram{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}, replicas: replicaKeys(before)}
 	s.comparison = func() *replicas.Step { return replicas.OfScene(s.scenario, after) }
 	s.addSceneArrows()
 	return s
@@ -170,14 +170,14 @@ func sceneAt(t engine.Trace, step int) scene.Scene {
 func flaggedSceneAt(t engine.Trace, step int) scene.Scene {
 	drawing := sceneAt(t, step)
 	if !drawing.HasFlag(scene.Harm) {
-		flagBrokenCells(drawing, t.Steps[step].Verdicts)
+		flagViolatedCells(drawing, t.Steps[step].Verdicts)
 	}
 	return drawing
 }
 
-// flagBrokenCells sets [scene.Harm], in place, on each unflagged item and mark of drawing that shows
+// flagViolatedCells sets [scene.Harm], in place, on each unflagged item and mark of drawing that shows
 // a value (cell) named by the verdict of a violated property.
-func flagBrokenCells(drawing scene.Scene, verdicts []engine.Verdict) {
+func flagViolatedCells(drawing scene.Scene, verdicts []engine.Verdict) {
 	var cells []string
 	for _, v := range verdicts {
 		if v.Defect() {
@@ -187,15 +187,15 @@ func flagBrokenCells(drawing scene.Scene, verdicts []engine.Verdict) {
 	if len(cells) == 0 {
 		return
 	}
-	isHarmed := func(key string) bool { return slices.Contains(cells, key) }
+	hasFailed := func(key string) bool { return slices.Contains(cells, key) }
 	for _, node := range drawing.Nodes {
 		for _, place := range node.Places {
 			for i, item := range place.Items {
-				isNamed := selectsAny(isHarmed, place.Cells) || selectsAny(isHarmed, item.Cells)
+				isNamed := selectsAny(hasFailed, place.Cells) || selectsAny(hasFailed, item.Cells)
 				place.Items[i].Flag = cmp.Or(item.Flag, scene.Harm.If(isNamed))
 			}
 			for i, mark := range place.Marks {
-				place.Marks[i].Flag = cmp.Or(mark.Flag, scene.Harm.If(selectsAny(isHarmed, mark.Cells)))
+				place.Marks[i].Flag = cmp.Or(mark.Flag, scene.Harm.If(selectsAny(hasFailed, mark.Cells)))
 			}
 		}
 	}
@@ -208,7 +208,7 @@ func selectsAny(selector func(string) bool, keys []string) bool {
 
 // Cut returns a copy of the stage with only the part of the scene that cut returns. If the stage
 // highlights changes, cut must choose the same places in every state.
-func (s *Stage) Cut(cut func(scene.Scene) scene.Scene) *Stage {
+func (s *Diagram) Cut(cut func(scene.Scene) scene.Scene) *Diagram {
 	part := *s
 	part.Scene = cut(s.Scene)
 	part.before = cut(s.before)
@@ -216,8 +216,8 @@ func (s *Stage) Cut(cut func(scene.Scene) scene.Scene) *Stage {
 }
 
 // Render returns the stage as HTML. The functions in o are not called until the HTML is written.
-func (s *Stage) Render(o Options) templ.Component {
-	return newRenderer(s, o).stage()
+func (s *Diagram) Render(o Options) templ.Component {
+	return newRenderer(s, o).diagram()
 }
 
 // Define returns the definition of a term from the scenario's glossary, or "" if there is none.

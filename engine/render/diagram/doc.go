@@ -1,7 +1,7 @@
 // Package diagram renders the drawing of a state as HTML, for pages, lessons and exports.
 //
 // Begin with [New], which takes the [scene.Scene] that a model declares for one step of a run, and
-// [Stage.Render], which turns it into markup. Replicas become the rows of a table, and all other nodes
+// [Diagram.Render], which turns it into markup. Replicas become the rows of a table, and all other nodes
 // cards. An [Annotator] adds the highlights that need the whole run.
 //
 // The markup goes with stage.css of package static, which joins the sheets in static/css/stage. It has no inline

@@ -47,7 +47,7 @@ var faultLegend = []legendEntry{
 }
 
 // faultSigns returns the legend entries for the faults that the stage shows.
-func (s *Stage) faultSigns() Signs {
+func (s *Diagram) faultSigns() Signs {
 	hasFault := func(n scene.Node) bool { return faultClass(n) != "" && n.Condition != scene.NotStarted }
 	isLost := func(r route) bool { return r.delivery == vanished }
 	return signNodeFault.onlyIf(slices.ContainsFunc(s.Scene.Nodes, hasFault)) |

@@ -37,7 +37,7 @@ func (r *renderer) widenConstants(row []*column) (added textwidth.Em) {
 	if !r.isNarrated() {
 		return 0
 	}
-	spare := r.layout.room - widthOf(row)
+	spare := r.layout.width - widthOf(row)
 	for _, c := range slices.Backward(row) {
 		more := textwidth.Em(math.Ceil(float64(c.extent.longestWord+cellPadding+columnGap))) - c.width
 		if c.isSingleValue() && 0 < more && more <= spare-added {

@@ -10,13 +10,13 @@ import (
 )
 
 var (
-	tilePattern  = regexp.MustCompile(`(?s)class="tile[^>]*>(.*?)<span class="state">(.*?)</span>`)
-	tagPattern   = regexp.MustCompile(`<[^>]*>`)
-	stagePattern = regexp.MustCompile(`class="stage ([^"]*)"`)
+	tilePattern    = regexp.MustCompile(`(?s)class="tile[^>]*>(.*?)<span class="state">(.*?)</span>`)
+	tagPattern     = regexp.MustCompile(`<[^>]*>`)
+	diagramPattern = regexp.MustCompile(`class="stage ([^"]*)"`)
 )
 
 func drawRun(t *testing.T, link string, o diagram.Options) string {
-	return render(t, stageAt(parseRunLink(t, link)).Render(o))
+	return render(t, diagramAt(parseRunLink(t, link)).Render(o))
 }
 
 func TestShortLogHasTiles(t *testing.T) {
@@ -44,7 +44,7 @@ func TestShortLogHasTiles(t *testing.T) {
 	}
 }
 
-func TestStageClasses(t *testing.T) {
+func TestDiagramClasses(t *testing.T) {
 	for _, c := range []struct {
 		name, link, class string
 		want              bool
@@ -57,7 +57,7 @@ func TestStageClasses(t *testing.T) {
 		{"lines for versions", "hdds-16832?p=null-check", "is-short", false},
 		{"that preset with the patch", "hdds-16832?v=a.add-always.b.add-always.c.add-always&p=null-check", "is-short", false},
 	} {
-		classes := strings.Fields(stagePattern.FindStringSubmatch(drawRun(t, c.link, withButtons()))[1])
+		classes := strings.Fields(diagramPattern.FindStringSubmatch(drawRun(t, c.link, withButtons()))[1])
 		if slices.Contains(classes, c.class) != c.want {
 			t.Errorf("%s: the classes are %q, want %s: %v", c.name, classes, c.class, c.want)
 		}

@@ -47,7 +47,7 @@ func (r *renderer) newFold(t *table, closedHeight textwidth.Em) (f fold) {
 		f.marked = titles
 	} else {
 		f.hasChips = true
-		f.chip = joinFitting(changes, foldLineRoom-textwidth.Of(f.joinTitles()))
+		f.chip = joinFitting(changes, foldLineWidth-textwidth.Of(f.joinTitles()))
 	}
 	return f
 }
@@ -156,8 +156,8 @@ func (r *renderer) foldedChanges(t *table) (titles, changes []string) {
 }
 
 // joinFitting joins as many texts as fit a room, and at least one.
-func joinFitting(texts []string, room textwidth.Em) string {
-	for len(texts) > 1 && textwidth.Of(strings.Join(texts, "; ")) > room {
+func joinFitting(texts []string, width textwidth.Em) string {
+	for len(texts) > 1 && textwidth.Of(strings.Join(texts, "; ")) > width {
 		texts = texts[:len(texts)-1]
 	}
 	return strings.Join(texts, "; ")
@@ -175,8 +175,8 @@ func showsSame(a, b scene.Place) bool {
 
 // checkboxID returns the ID of the fold's checkbox. A page remembers the reader's choice by ID, so a fold that
 // starts open needs a different ID from a fold that starts closed.
-func (f fold) checkboxID(stageID string) string {
-	return stageID + "unfold" + textIf(f.startsOpen, "-open")
+func (f fold) checkboxID(diagramID string) string {
+	return diagramID + "unfold" + textIf(f.startsOpen, "-open")
 }
 
 // showsColumns reports whether a laptop shows the columns that are not in the row, before the reader does anything.

@@ -114,7 +114,7 @@ func wordsRow(from, to int) int {
 type itemArrow struct{ from, to placeKey }
 
 // arrowStartsAtItem reports whether an arrow begins at an item, and not at a node.
-func (s *Stage) arrowStartsAtItem(a scene.Arrow) bool {
+func (s *Diagram) arrowStartsAtItem(a scene.Arrow) bool {
 	_, _, from := findItem(s.Scene, a.From)
 	return from.ID != "" && s.Scene.Node(a.From).Key == ""
 }

@@ -85,9 +85,9 @@ func (r *renderer) heightWithOpenFold(t *shownTable) textwidth.Em {
 // on its nodes, those lines count in every version, so that the timeline keeps its form when the reader switches.
 func (r *renderer) isShort(t *shownTable) bool {
 	tallest := *r
-	stage := *r.Stage
-	stage.hasOtherVersions = r.hasOtherVersions || r.presetHasOtherVersions
-	tallest.Stage = &stage
+	drawn := *r.Diagram
+	drawn.hasOtherVersions = r.hasOtherVersions || r.presetHasOtherVersions
+	tallest.Diagram = &drawn
 	return tallest.heightWithFold(t) <= shortHeight
 }
 
@@ -162,7 +162,7 @@ func (t *table) wrappedHeight(columns []*column) (sum textwidth.Em) {
 	}
 	for len(columns) > 0 {
 		count := 1
-		for count < len(columns) && widthOf(columns[:count+1]) <= laterSectionRoom {
+		for count < len(columns) && widthOf(columns[:count+1]) <= laterSectionWidth {
 			count++
 		}
 		sum += head + laterRowHeight*textwidth.Em(len(t.rowsIn(columns[:count])))

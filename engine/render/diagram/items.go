@@ -10,14 +10,14 @@ import (
 
 // A highlight says how an item or a mark is emphasized.
 type highlight struct {
-	class       string
-	note        string // the highlight in words, for a screen reader
-	signs       Signs
-	shippedNote string // what the value would be without the patch: "unpatched: 4"
-	quote       string // only for the cure: the red text of the unpatched run, if it is drawn
-	isBadge     bool
-	isCured     bool
-	isApart     bool // it differs in the run that is compared with this one; class and note leave that out
+	class         string
+	note          string // the highlight in words, for a screen reader
+	signs         Signs
+	unpatchedNote string // what the value would be without the patch: "unpatched: 4"
+	quote         string // only for the cure: the red text of the unpatched run, if it is drawn
+	isBadge       bool
+	isCured       bool
+	isApart       bool // it differs in the run that is compared with this one; class and note leave that out
 }
 
 // allClasses returns the CSS classes of the element.
@@ -37,7 +37,7 @@ type shownItem struct {
 	highlight
 	isHidden     bool
 	hasRoomAbove bool    // its cell has a line to spare
-	noteClass    string  // the CSS class of its shippedNote
+	noteClass    string  // the CSS class of its unpatchedNote
 	slotName     string  // the head above it, for a screen reader
 	tile         tile    // in a short log
 	word         barWord // in a log, if it is the middle of a stretch
@@ -57,16 +57,16 @@ func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) h
 	m := highlight{isBadge: r.hasBadge(at), isCured: r.cure.isAt(at), isApart: isApart}
 	patchNote := ""
 	if m.isCured {
-		m.shippedNote = withoutPatch + r.cure.failure
+		m.unpatchedNote = withoutPatch + r.cure.failure
 		m.quote = textIf(!r.cure.isBesideFailure, r.cure.failure)
-		patchNote = curedWords + ", " + m.shippedNote
-	} else if note := r.shippedNoteAt(at); note != "" && flag == scene.NoFlag && !r.repeatsCure(at) {
-		m.shippedNote = note
+		patchNote = curedWords + ", " + m.unpatchedNote
+	} else if note := r.unpatchedNoteAt(at); note != "" && flag == scene.NoFlag && !r.repeatsCure(at) {
+		m.unpatchedNote = note
 		patchNote = "saved by the patch, " + note
 	}
 	isSaved := patchNote != ""
 	if r.isCompared() { // the reader sees the unpatched value in the other run
-		m.shippedNote = ""
+		m.unpatchedNote = ""
 		m.quote = ""
 	}
 	m.class = joinClasses(
@@ -79,7 +79,7 @@ func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) h
 		r.tripClass(at),
 	)
 	m.note = joinNotes(flagNames[flag], patchNote, textIf(isNew, "just changed"))
-	m.signs = SignHarm.onlyIf(m.isBadge && flag == scene.Harm) |
+	m.signs = SignFailure.onlyIf(m.isBadge && flag == scene.Harm) |
 		SignCause.onlyIf(m.isBadge && flag == scene.Cause) |
 		signInvolved.onlyIf(!m.isBadge && flag != scene.NoFlag) |
 		signCure.onlyIf(m.isCured) |
@@ -156,8 +156,8 @@ func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMa
 // second line that is a glossary term does not count as long.
 func (item shownItem) tooltip() string {
 	hasLongSecondLine := mayBeTruncated(item.Sub) && item.Term == ""
-	if item.shippedNote != "" || mayBeTruncated(item.Text) || hasLongSecondLine {
-		return joinNotes(item.Text, item.Sub, item.shippedNote)
+	if item.unpatchedNote != "" || mayBeTruncated(item.Text) || hasLongSecondLine {
+		return joinNotes(item.Text, item.Sub, item.unpatchedNote)
 	}
 	return ""
 }

@@ -45,21 +45,21 @@ func newLaneLabel(onLane []*wire, head, direction float64) laneLabel {
 	const lettersPerPercent = 1.2 // on a stage that is just wide enough for its arrows
 	hasOneSender := !slices.ContainsFunc(onLane, func(w *wire) bool { return w.x1 != onLane[0].x1 })
 	var texts []string
-	room := math.Inf(1)
+	width := math.Inf(1)
 	for _, w := range onLane {
 		switch before := (head - w.x2) * direction; {
 		case before > 0:
-			room = min(room, before)
+			width = min(width, before)
 		case before == 0 && hasOneSender:
-			room = min(room, math.Abs(head-w.x1))
+			width = min(width, math.Abs(head-w.x1))
 			texts = append(texts, w.label)
 		case before == 0:
-			room = min(room, math.Abs(head-w.x1))
+			width = min(width, math.Abs(head-w.x1))
 			texts = append(texts, w.sender+": "+w.label)
 		}
 	}
-	limit := min(maxLabel, int(room*lettersPerPercent))
-	return laneLabel{x: head - direction*room/2, text: truncate(strings.Join(texts, "; "), limit)}
+	limit := min(maxLabel, int(width*lettersPerPercent))
+	return laneLabel{x: head - direction*width/2, text: truncate(strings.Join(texts, "; "), limit)}
 }
 
 func truncate(text string, limit int) string {

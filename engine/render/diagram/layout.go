@@ -15,7 +15,7 @@ type layout struct {
 	class     string
 	variant   string       // a second class, which changes some sizes
 	boxWidth  textwidth.Em // of the box with a replica's name and buttons
-	room      textwidth.Em // for the columns beside that box
+	width     textwidth.Em // for the columns beside that box
 	rowHeight textwidth.Em // an estimate for one replica, with the gap above it; --row-height in layouts.css sets the real one
 	lines     int          // of text in a cell of the row
 
@@ -33,7 +33,7 @@ var (
 	slimLayout = layout{
 		class:      "slim",
 		boxWidth:   15.5,
-		room:       55,
+		width:      55,
 		rowHeight:  9,
 		lines:      3,
 		isFramed:   true,
@@ -45,7 +45,7 @@ var (
 		class:      "slim",
 		variant:    "gridded",
 		boxWidth:   17.5,
-		room:       55,
+		width:      55,
 		rowHeight:  9.2,
 		lines:      3,
 		isFramed:   true,
@@ -56,7 +56,7 @@ var (
 	broadLayout = layout{
 		class:      "broad",
 		boxWidth:   23,
-		room:       48,
+		width:      48,
 		rowHeight:  6.7,
 		lines:      3,
 		isFramed:   true,
@@ -64,17 +64,17 @@ var (
 		isDetailed: true,
 	}
 	// A stage without buttons, as on a saved page or in a reader's note. It has the same columns as Run.
-	bareLayout = layout{class: "bare", boxWidth: 13, room: 55, rowHeight: 6.7, lines: 3, isFramed: true, isDetailed: true}
+	bareLayout = layout{class: "bare", boxWidth: 13, width: 55, rowHeight: 6.7, lines: 3, isFramed: true, isDetailed: true}
 	// A chapter of a walkthrough.
-	narratedLayout = layout{class: "narrated", boxWidth: 13, room: 58, rowHeight: 5.4, lines: 3, isFramed: true}
+	narratedLayout = layout{class: "narrated", boxWidth: 13, width: 58, rowHeight: 5.4, lines: 3, isFramed: true}
 	// A chapter that looks inside one replica. Its box stands above its columns, which get the whole width.
-	loneLayout = layout{class: "narrated", variant: "lone", room: 60, rowHeight: 10, lines: 3, isFramed: true}
+	loneLayout = layout{class: "narrated", variant: "lone", width: 60, rowHeight: 10, lines: 3, isFramed: true}
 	// For the Compare page, where two runs share the window.
-	pairedLayout = layout{class: "paired", boxWidth: 16, room: 76, rowHeight: 6.7, lines: 2, isRowOnly: true, isLow: true}
+	pairedLayout = layout{class: "paired", boxWidth: 16, width: 76, rowHeight: 6.7, lines: 2, isRowOnly: true, isLow: true}
 	// For the Compare page with three replicas or more. A box has one line.
-	flatLayout = layout{class: "flat", boxWidth: 19.5, room: 66, rowHeight: 6.7, lines: 2, isRowOnly: true, isLow: true}
+	flatLayout = layout{class: "flat", boxWidth: 19.5, width: 66, rowHeight: 6.7, lines: 2, isRowOnly: true, isLow: true}
 	// A picture on the start page or in a report. Rows have names in place of boxes.
-	compactLayout = layout{class: "compact", boxWidth: namesWidth, room: 48, rowHeight: 6.7, lines: 2, isRowOnly: true}
+	compactLayout = layout{class: "compact", boxWidth: namesWidth, width: 48, rowHeight: 6.7, lines: 2, isRowOnly: true}
 	// For the Run page, tasks and saved pages, if all nodes are cards.
 	tieredLayout = layout{class: "tiered"}
 )
@@ -83,14 +83,14 @@ const (
 	maxSlimReplicas   = 3
 	maxPairedReplicas = 2
 
-	largeRoom textwidth.Em = 47 // for type of 16 pixels on a projector of 1280
+	largeWidth textwidth.Em = 47 // for type of 16 pixels on a projector of 1280
 )
 
 // chooseLayout returns the layout for a table, which may have no replicas. It does not depend on the step.
 func (r *renderer) chooseLayout(t *table) layout {
 	switch {
 	case r.Compact && t.isDeclared:
-		return compactLayout.withRoom(r.Room)
+		return compactLayout.withWidth(r.Width)
 	case r.Compact:
 		return compactLayout
 	case r.isCompared() && len(r.replicas) > maxPairedReplicas:
@@ -107,7 +107,7 @@ func (r *renderer) chooseLayout(t *table) layout {
 	if l.is(narratedLayout) && isLone {
 		return loneLayout
 	}
-	return l.withRoom(largeRoom)
+	return l.withWidth(largeWidth)
 }
 
 // chooseSingleLayout returns the layout of a stage that has its page to itself.
@@ -133,7 +133,7 @@ func (r *renderer) chooseSingleLayout(t *table) layout {
 	case suitsSlim:
 		return bareLayout
 	}
-	return bareLayout.withRoom(broadLayout.room)
+	return bareLayout.withWidth(broadLayout.width)
 }
 
 // isGrid reports whether a page has marked the foot of a node as several lines of buttons.
@@ -142,8 +142,8 @@ func isGrid(foot templ.Component) bool {
 	return ok
 }
 
-func (l layout) withRoom(room textwidth.Em) layout {
-	l.room = room
+func (l layout) withWidth(width textwidth.Em) layout {
+	l.width = width
 	return l
 }
 

@@ -31,7 +31,7 @@ var legend = []legendEntry{
 	legendEntryForLook(scene.Held, "it waits, or is blocked"),
 	legendEntryForLook(scene.Corrupt, "there, but corrupt"),
 	{signChanged, "changed", "just changed", "this step changed it"},
-	{SignHarm, "harm badged", "failure", "this value violates a property"},
+	{SignFailure, "harm badged", "failure", "this value violates a property"},
 	{SignCause, "cause badged", "its cause", "it led to the failure"},
 	{signInvolved, "harm", "also involved", "another value that is wrong or led to the failure"},
 	{signCure, "cured", curedWords, "without the patch, the same run fails here, with the value in red"},
@@ -67,11 +67,11 @@ var signLegend = []struct {
 
 // UsedLegend returns an HTML legend of only those item styles and highlights, such as "on disk" or
 // "just changed", that the stage shows when it is rendered with o.
-func (s *Stage) UsedLegend(o Options) templ.Component { return s.UsedSigns(o).Legend() }
+func (s *Diagram) UsedLegend(o Options) templ.Component { return s.UsedSigns(o).Legend() }
 
 // UsedSigns returns the set of item styles and highlights, such as "on disk" or "just changed", that
 // the stage shows when it is rendered with o.
-func (s *Stage) UsedSigns(o Options) (signs Signs) {
+func (s *Diagram) UsedSigns(o Options) (signs Signs) {
 	r := newRenderer(s, o)
 	signs = signCompared.onlyIf(s.replicas != nil) | SignApart.onlyIf(r.marksDifference()) | s.faultSigns()
 	for _, n := range s.Scene.Nodes {
@@ -93,4 +93,4 @@ func (s *Stage) UsedSigns(o Options) (signs Signs) {
 
 // Signs returns the legend entries for the item styles and flags in the scene, and always the one
 // for "just changed".
-func (s *Stage) Signs() Signs { return sceneLegendSigns(s.Scene) | signChanged }
+func (s *Diagram) Signs() Signs { return sceneLegendSigns(s.Scene) | signChanged }

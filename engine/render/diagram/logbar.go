@@ -101,7 +101,7 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 				word:          c.entryWord(i, e.Item, heads[i]),
 				look:          e.Look,
 				flag:          e.Flag,
-				isOutstanding: e.isBadge && !isAbsent(e.Item) || e.shippedNote != "",
+				isOutstanding: e.isBadge && !isAbsent(e.Item) || e.unpatchedNote != "",
 			}
 			entries[i].slotName = heads[i].String()
 		}

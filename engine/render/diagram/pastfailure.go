@@ -8,7 +8,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// flagByOutcome is like [Stage.Judge] for a step of a run. It also leaves nothing red once a wrong answer is gone.
+// flagByOutcome is like [Diagram.Judge] for a step of a run. It also leaves nothing red once a wrong answer is gone.
 //
 // In HDDS-17579, the client's next read replaces the stale one. The run has still failed, but the only properties that
 // are violated now describe causes. The model flags their cells, which the failure did not involve.
@@ -22,11 +22,11 @@ func flagByOutcome(drawing scene.Scene, f *analysis.ExtendedRun, step int) {
 
 // isWrongAnswerGone reports whether the failure by a step was a wrong answer, and only causes are still violated.
 func isWrongAnswerGone(f *analysis.ExtendedRun, step int) bool {
-	rules := map[string]engine.RuleEnding{}
+	properties := map[string]engine.RuleEnding{}
 	if ending := f.Setup.Scenario().Ending; ending != nil {
 		_ = engine.Contain(func() { // a panic is reported when the run is analysed
-			for _, rule := range ending(f.Setup).Rules {
-				rules[rule.Name] = rule
+			for _, property := range ending(f.Setup).Rules {
+				properties[property.Name] = property
 			}
 		})
 	}
@@ -34,7 +34,7 @@ func isWrongAnswerGone(f *analysis.ExtendedRun, step int) bool {
 	for first > 0 && f.At(first-1) == analysis.Failed {
 		first--
 	}
-	isAnswer := func(v engine.Verdict) bool { return rules[v.Property].IsAnswer }
-	isFailure := func(v engine.Verdict) bool { return v.Defect() && !rules[v.Property].IsCause }
+	isAnswer := func(v engine.Verdict) bool { return properties[v.Property].IsAnswer }
+	isFailure := func(v engine.Verdict) bool { return v.Defect() && !properties[v.Property].IsCause }
 	return slices.ContainsFunc(f.Trace.Broken(first), isAnswer) && !slices.ContainsFunc(f.Trace.Broken(step), isFailure)
 }

@@ -17,8 +17,8 @@ func TestFlagsStandOnlyOnTheFailure(t *testing.T) {
 		flag       scene.Flag
 		want       []string
 	}{
-		{name: "a stale read", link: twoReads, role: engine.SetupShipped, step: 14, flag: scene.Harm, want: []string{"client Read"}},
-		{name: "the next read has replaced it", link: twoReads, role: engine.SetupShipped, step: 15, flag: scene.Harm},
+		{name: "a stale read", link: twoReads, role: engine.SetupUnpatched, step: 14, flag: scene.Harm, want: []string{"client Read"}},
+		{name: "the next read has replaced it", link: twoReads, role: engine.SetupUnpatched, step: 15, flag: scene.Harm},
 		{
 			name: "the story blames the disk",
 			link: "hdds-16810?v=damage.on&e=dm2-1-d.dm3-10-m.dm3-0-d.dm2-00-m&p=limit-order",

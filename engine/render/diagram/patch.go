@@ -12,13 +12,13 @@ import (
 // cause. Pages call it "saved by the patch".
 type patchEffect struct {
 	spot
-	shippedNote string // what the value would be without the patch: "unpatched: 4"
+	unpatchedNote string // what the value would be without the patch: "unpatched: 4"
 }
 
 // findPatchEffects returns the values that differ between the scenes patched and shipped, the most important first.
 // It compares only the spots that have a flag in the scene flagged. That scene is from the unpatched run: it is
 // either shipped itself or the scene of the later failure.
-func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
+func findPatchEffects(patched, unpatched, flagged scene.Scene) []patchEffect {
 	var all []patchEffect
 	causes := flaggedSpots(flagged, scene.Cause)
 	mainCauses := slices.DeleteFunc(slices.Clone(causes), func(at spot) bool {
@@ -29,11 +29,11 @@ func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
 		p, _ := placeAt(flagged, at.placeKey)
 		var v patchEffect
 		if p.Shape == scene.Queue {
-			v = patchEffectInQueue(patched, shipped, p.Items[at.index].ID)
+			v = patchEffectInQueue(patched, unpatched, p.Items[at.index].ID)
 		} else {
-			v = patchEffectInSlot(patched, shipped, at)
+			v = patchEffectInSlot(patched, unpatched, at)
 		}
-		if v.shippedNote != "" && !slices.ContainsFunc(all, func(other patchEffect) bool { return other.spot == v.spot }) {
+		if v.unpatchedNote != "" && !slices.ContainsFunc(all, func(other patchEffect) bool { return other.spot == v.spot }) {
 			all = append(all, v)
 		}
 	}
@@ -43,9 +43,9 @@ func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
 // patchEffectInSlot compares the item or mark at a spot in the two scenes. It returns the spot with a note such as
 // "unpatched: 4". The note is "" if both scenes show the same there, if either has nothing there, or if the patched
 // scene flags the spot as a failure or a cause.
-func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
+func patchEffectInSlot(patched, baseline scene.Scene, at spot) patchEffect {
 	here, _ := placeAt(patched, at.placeKey)
-	there, _ := placeAt(shipped, at.placeKey)
+	there, _ := placeAt(baseline, at.placeKey)
 	if at.isMark {
 		if at.index >= min(len(here.Marks), len(there.Marks)) {
 			return patchEffect{}
@@ -65,9 +65,9 @@ func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 // patchEffectInQueue compares the item with the given id in the two scenes, which may have it in different queues.
 // It returns the item's spot in the patched scene, with a note such as "unpatched: dropped". The note is "" if there
 // is no difference, if a scene lacks the item, or if the patched scene flags it as a failure or a cause.
-func patchEffectInQueue(patched, shipped scene.Scene, id string) patchEffect {
+func patchEffectInQueue(patched, baseline scene.Scene, id string) patchEffect {
 	at, _, is := findItem(patched, id)
-	wasAt, wasIn, was := findItem(shipped, id)
+	wasAt, wasIn, was := findItem(baseline, id)
 	switch {
 	case is.ID == "" || was.ID == "" || is.Flag != scene.NoFlag:
 		return patchEffect{}
@@ -122,11 +122,11 @@ func trimSharedLeadingWords(label, other string) string {
 	return strings.Join(words, " ")
 }
 
-// shippedNoteAt returns a phrase such as "unpatched: 4" for what the item or mark at the given spot would
+// unpatchedNoteAt returns a phrase such as "unpatched: 4" for what the item or mark at the given spot would
 // be without the patch, or "" if it is not among the values that the patch has kept correct.
-func (s *Stage) shippedNoteAt(at spot) string {
+func (s *Diagram) unpatchedNoteAt(at spot) string {
 	if i := slices.IndexFunc(s.patchEffects, func(v patchEffect) bool { return v.spot == at }); i >= 0 {
-		return s.patchEffects[i].shippedNote
+		return s.patchEffects[i].unpatchedNote
 	}
 	return ""
 }

@@ -23,7 +23,7 @@ var reports = sync.OnceValue(func() []*engine.Scenario { return enginetest.Reuse
 const end = -1
 
 // annotated draws a step of a link like "hdds-17458?p=report", with the versions of a role if there is one.
-func annotated(t *testing.T, link string, role engine.SetupRole, step int) (*diagram.Stage, *analysis.ExtendedRun) {
+func annotated(t *testing.T, link string, role engine.SetupRole, step int) (*diagram.Diagram, *analysis.ExtendedRun) {
 	t.Helper()
 	id, query, _ := strings.Cut(link, "?")
 	at, err := address.Parse(reports(), "/s/"+id, query)
@@ -33,13 +33,13 @@ func annotated(t *testing.T, link string, role engine.SetupRole, step int) (*dia
 	if role != "" {
 		at.Setup, _ = compare.WithRole(at.Setup, role)
 	}
-	account := analysis.Analyze(analysis.Replaying(), at)
-	f := account.Extended
+	result := analysis.Analyze(analysis.Replaying(), at)
+	f := result.Extended
 	if step == end {
 		step = f.Trace.Len()
 	}
 	drawn := diagram.New(at.Scenario, f.Trace, step, max(0, step-1))
-	diagram.NewAnnotator(account).Annotate(drawn, step)
+	diagram.NewAnnotator(result).Annotate(drawn, step)
 	return drawn, f
 }
 
@@ -64,11 +64,11 @@ func marked(markup, classes string) (all []string) {
 	return all
 }
 
-func TestOneHarmAndOneCauseHaveABadge(t *testing.T) {
+func TestOneFailureAndOneCauseHaveABadge(t *testing.T) {
 	for _, c := range []struct {
-		id                 string
-		step               int
-		harm, cause, first string
+		id                    string
+		step                  int
+		failure, cause, first string
 	}{
 		{"hdds-17458", 15, "om2/deletebucket-returns", "om2/table-cache", "om2"},
 		{"hdds-17579", 23, "client/read", "om2/leader-status", "om2"},
@@ -81,10 +81,10 @@ func TestOneHarmAndOneCauseHaveABadge(t *testing.T) {
 		drawn, _ := annotated(t, c.id+"?p=report", "", c.step)
 		markup := render(t, drawn.Render(diagram.Options{}))
 		got := slices.Concat(marked(markup, "harm badged"), marked(markup, "cause badged"), marked(markup, "node first"))
-		if want := []string{c.harm, c.cause, c.first}; !slices.Equal(got, want) {
+		if want := []string{c.failure, c.cause, c.first}; !slices.Equal(got, want) {
 			t.Errorf("%s: harm, cause and first node are %q, want %q", c.id, got, want)
 		}
-		if essential := marked(markup, "essential"); !slices.Contains(essential, c.harm) || !slices.Contains(essential, c.cause) {
+		if essential := marked(markup, "essential"); !slices.Contains(essential, c.failure) || !slices.Contains(essential, c.cause) {
 			t.Errorf("%s: a phone shows only %q", c.id, essential)
 		}
 		if compact := render(t, drawn.Render(diagram.Options{Compact: true})); len(marked(compact, "harm badged")) != 1 {
@@ -162,15 +162,15 @@ func TestValuesThatEndWell(t *testing.T) {
 
 // TestTwinsDifferByWhatTheyShow takes two runs whose second OM shows the same, although all cells are said to differ.
 func TestTwinsDifferByWhatTheyShow(t *testing.T) {
-	shipped, _ := annotated(t, "hdds-16832?p=report", "", 56)
+	unpatched, _ := annotated(t, "hdds-16832?p=report", "", 56)
 	patched, _ := annotated(t, "hdds-16832?p=report", engine.SetupPatched, end)
-	apart := marked(render(t, shipped.Render(diagram.Options{Twin: patched.Scene, Apart: func(string) bool { return true }})), "thing apart")
+	apart := marked(render(t, unpatched.Render(diagram.Options{Twin: patched.Scene, Apart: func(string) bool { return true }})), "thing apart")
 	if !slices.Contains(apart, "a/raft-log") || slices.Contains(apart, "b/checkpoint-install") {
 		t.Errorf("the places that differ are %q", apart)
 	}
 }
 
-func TestFailedMessageIsHarm(t *testing.T) {
+func TestFailedMessageIsFailure(t *testing.T) {
 	for _, c := range []struct {
 		id   string
 		role engine.SetupRole

@@ -39,7 +39,7 @@ func groupMarks(marks []shownMark) (pointers []pointer) {
 		if len(p.marks) > 0 {
 			previous := &p.marks[len(p.marks)-1]
 			name, number := cutNumber(previous.Label)
-			if _, own := cutNumber(m.Label); own == number && previous.shippedNote == "" {
+			if _, own := cutNumber(m.Label); own == number && previous.unpatchedNote == "" {
 				previous.Label = name
 			}
 		}

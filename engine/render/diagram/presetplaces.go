@@ -62,9 +62,9 @@ func (run *presetRun) isOriginOf(at address.Address) bool {
 }
 
 // findPreset returns the preset that a run follows or has branched off from, or nil.
-func findPreset(account *analysis.Result) *presetRun {
-	at := account.At
-	at.Preset, _ = account.Preset()
+func findPreset(result *analysis.Result) *presetRun {
+	at := result.At
+	at.Preset, _ = result.Preset()
 	for _, run := range loadPresetRuns(at.Scenario) {
 		if run.isOriginOf(at) {
 			return run
@@ -89,9 +89,9 @@ func (run *presetRun) failurePlaces(s *engine.Scenario) []string {
 }
 
 func failurePlacesInVersions(own *analysis.Result) (places []string) {
-	for _, account := range []*analysis.Result{own, own.UnderRole(engine.SetupShipped), own.UnderRole(engine.SetupPatched)} {
-		if account != nil {
-			places = append(places, failurePlacesOf(account.Extended)...)
+	for _, result := range []*analysis.Result{own, own.UnderRole(engine.SetupUnpatched), own.UnderRole(engine.SetupPatched)} {
+		if result != nil {
+			places = append(places, failurePlacesOf(result.Extended)...)
 		}
 	}
 	return places

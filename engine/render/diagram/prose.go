@@ -18,7 +18,7 @@ type phrase struct {
 
 // Prose renders a sentence, and keeps browsers from translating its identifiers. If a stage is given, the
 // first use of each of its terms gets the definition.
-func Prose(sentence string, s *Stage) templ.Component {
+func Prose(sentence string, s *Diagram) templ.Component {
 	var terms []string
 	if s != nil {
 		terms = s.terms()
@@ -59,7 +59,7 @@ func identifierLength(text string) int {
 }
 
 // terms returns the technical terms that the stage explains, each once, the longest first.
-func (s *Stage) terms() (terms []string) {
+func (s *Diagram) terms() (terms []string) {
 	for _, node := range s.Scene.Nodes {
 		for _, place := range node.Places {
 			terms = append(terms, place.Term)

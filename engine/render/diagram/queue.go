@@ -70,7 +70,7 @@ func orderByImportance(items []shownItem) []int {
 		switch item := items[i]; {
 		case item.isBadge:
 			return 0
-		case item.Flag != scene.NoFlag || item.shippedNote != "" || item.isApart:
+		case item.Flag != scene.NoFlag || item.unpatchedNote != "" || item.isApart:
 			return 1
 		case i == len(items)-1:
 			return 2

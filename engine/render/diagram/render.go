@@ -35,9 +35,9 @@ var (
 	sizeClasses  = [...]string{scene.Regular: "", scene.Narrow: "narrow", scene.Outside: "outside", scene.Wide: "wide"}
 )
 
-// A renderer holds the state of one call of [Stage.Render].
+// A renderer holds the state of one call of [Diagram.Render].
 type renderer struct {
-	*Stage
+	*Diagram
 	Options
 	survey    *survey
 	layout    layout          // set by newTable
@@ -47,11 +47,11 @@ type renderer struct {
 	cure      cure
 	link      itemArrow // the arrow from a cause to its result; only a table draws it
 
-	isListing bool // it serves [Stage.Table], so no column is left out and marks have labels in place of sentences
+	isListing bool // it serves [Diagram.Table], so no column is left out and marks have labels in place of sentences
 }
 
-func newRenderer(s *Stage, o Options) *renderer {
-	r := &renderer{Stage: s, Options: o, survey: surveyOf(s.scenario, o.OnlyPreset), explained: map[string]bool{}}
+func newRenderer(s *Diagram, o Options) *renderer {
+	r := &renderer{Diagram: s, Options: o, survey: surveyOf(s.scenario, o.OnlyPreset), explained: map[string]bool{}}
 	r.cure = r.chooseCure()
 	r.shared = r.findSharedFailure()
 	r.chooseBadges()
@@ -131,13 +131,13 @@ func nodeControlOrEmpty(control func(scene.Node) templ.Component, n scene.Node) 
 // hasCollapsiblePlaces reports whether a small screen hides some places of n until the reader
 // unfolds the node.
 func (r *renderer) hasCollapsiblePlaces(n scene.Node) bool {
-	return !r.Compact && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !isEssential(n, p) && !r.isHarmOrCausePlace(n, p) })
+	return !r.Compact && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !isEssential(n, p) && !r.isFailureOrCausePlace(n, p) })
 }
 
-// isHarmOrCausePlace reports whether p is where the run shows its failure or the cause. A small screen
+// isFailureOrCausePlace reports whether p is where the run shows its failure or the cause. A small screen
 // shows such a place at every step.
-func (r *renderer) isHarmOrCausePlace(n scene.Node, p scene.Place) bool {
-	return slices.Contains(r.harmPlaces, placeKeyOf(n, p))
+func (r *renderer) isFailureOrCausePlace(n scene.Node, p scene.Place) bool {
+	return slices.Contains(r.failingPlaces, placeKeyOf(n, p))
 }
 
 // isEssential reports whether p, a place of n, is shown even on a small screen or a compact stage. That is so if
@@ -203,7 +203,7 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 	if selectsAny(r.Hide, p.Cells) {
 		shown.Hint = ""
 	}
-	explainsFailure := r.isHarmOrCausePlace(n, p)
+	explainsFailure := r.isFailureOrCausePlace(n, p)
 	isLeadingNode := n.Key == r.firstNode && !slices.Contains(r.replicas, n.Key)
 	shown.class = joinClasses(
 		placeClasses(p, rows, len(shown.rows[0])),

@@ -28,7 +28,7 @@ type route struct {
 }
 
 func (r *renderer) routeClass(route route) string {
-	return joinClasses(deliveryClasses[route.delivery], textIf(r.isHarmfulRoute(route), "fails"))
+	return joinClasses(deliveryClasses[route.delivery], textIf(r.isFailingRoute(route), "fails"))
 }
 
 func groupMessagesByRoute(passages []engine.Passage) []route {
@@ -62,7 +62,7 @@ func groupMessagesByRoute(passages []engine.Passage) []route {
 // addSceneArrows adds each arrow between two nodes of the scene to s.routes, as a message that has not arrived. If a
 // route with the same sender and receiver exists, it adds nothing, but marks that route as failing
 // if the arrow fails.
-func (s *Stage) addSceneArrows() {
+func (s *Diagram) addSceneArrows() {
 	for _, a := range s.Scene.Arrows {
 		if s.arrowStartsAtItem(a) {
 			continue
@@ -83,7 +83,7 @@ func (s *Stage) addSceneArrows() {
 
 // addLostArrow adds a lost arrow to s.routes. Like a message, it is drawn only if the stage shows the step's event.
 // If messages take the same way, their arrow gets its words and its cross, or else they would hide the fault.
-func (s *Stage) addLostArrow(a scene.Arrow) {
+func (s *Diagram) addLostArrow(a scene.Arrow) {
 	if s.actor == "" {
 		return
 	}
@@ -99,13 +99,13 @@ func (s *Stage) addLostArrow(a scene.Arrow) {
 }
 
 // routeIndex returns the position in s.routes of the route that has the ends of a, or -1.
-func (s *Stage) routeIndex(a scene.Arrow) int {
+func (s *Diagram) routeIndex(a scene.Arrow) int {
 	return slices.IndexFunc(s.routes, func(r route) bool { return r.from == a.From && r.to == a.To })
 }
 
-// isHarmfulRoute reports whether the arrow r is drawn as a failure. That is so if it is marked as failing, or if its
+// isFailingRoute reports whether the arrow r is drawn as a failure. That is so if it is marked as failing, or if its
 // message arrives at a node where a value has just changed and is flagged as the failure.
-func (s *Stage) isHarmfulRoute(r route) bool {
+func (s *Diagram) isFailingRoute(r route) bool {
 	getsWrongValue := func(p scene.Place) bool {
 		old, _ := placeAt(s.before, placeKey{r.to, p.ID()})
 		isWrongValue := isValuePlace(p) && len(p.Items) > 0 && p.Items[0].Flag == scene.Harm

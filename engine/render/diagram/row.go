@@ -25,11 +25,11 @@ func isInRow(p scene.Place) bool { return p.Placement == scene.InRow || p.Placem
 // gives up any of them, and gives up the least important first.
 func (r *renderer) chooseRow(t *table, columns []*column) {
 	wanted, needed := r.rankForRow(columns, t.failing)
-	room := r.layout.room
+	width := r.layout.width
 	r.planToFit(wanted)
 	var chosen []*column
 	for i, c := range wanted {
-		if i < needed || widthOf(chosen)+c.width <= room {
+		if i < needed || widthOf(chosen)+c.width <= width {
 			chosen = append(chosen, c)
 		}
 	}
@@ -46,7 +46,7 @@ func (r *renderer) chooseRow(t *table, columns []*column) {
 		r.planToFit(t.first)
 	}
 	if r.layout.isDetailed {
-		widenValues(t.first, room-widthOf(t.first))
+		widenValues(t.first, width-widthOf(t.first))
 	}
 	planWidths(t.later, laterSectionLines)
 }
@@ -71,7 +71,7 @@ func (r *renderer) planToFit(columns []*column) {
 	}
 	for _, d := range densities {
 		planDensely(columns, r.layout.lines, d)
-		if widthOf(columns) <= r.layout.room {
+		if widthOf(columns) <= r.layout.width {
 			return
 		}
 	}

@@ -39,10 +39,10 @@ func parseRunLink(t *testing.T, link string) address.Address {
 	return at
 }
 
-func stageAt(at address.Address) *diagram.Stage {
-	account := analysis.Analyze(analysis.Replaying(), at)
-	drawn := diagram.New(at.Scenario, account.Extended.Trace, at.Step, max(0, at.Step-1))
-	diagram.NewAnnotator(account).Annotate(drawn, at.Step)
+func diagramAt(at address.Address) *diagram.Diagram {
+	result := analysis.Analyze(analysis.Replaying(), at)
+	drawn := diagram.New(at.Scenario, result.Extended.Trace, at.Step, max(0, at.Step-1))
+	diagram.NewAnnotator(result).Annotate(drawn, at.Step)
 	return drawn
 }
 
@@ -76,7 +76,7 @@ func readTable(markup string) (table drawnTable) {
 }
 
 func drawTable(t *testing.T, at address.Address, o diagram.Options) drawnTable {
-	return readTable(render(t, stageAt(at).Render(o)))
+	return readTable(render(t, diagramAt(at).Render(o)))
 }
 
 func TestRowReadsFromLogToAnswer(t *testing.T) {
@@ -113,10 +113,10 @@ func TestColumnsHoldStill(t *testing.T) {
 	for _, link := range []string{"hdds-16810?p=limit-tree-race", "hdds-17579?p=service"} {
 		at := parseRunLink(t, link)
 		want := drawTable(t, at, withButtons())
-		shipped, _ := compare.WithRole(at.Setup, engine.SetupShipped)
+		unpatched, _ := compare.WithRole(at.Setup, engine.SetupUnpatched)
 		patched, _ := compare.WithRole(at.Setup, engine.SetupPatched)
 		left := at.At(1).Then(at.Schedule[7])
-		for _, other := range []address.Address{at.At(0), at.Under(shipped), at.Under(patched), left, left.Turn(left.Branches[0])} {
+		for _, other := range []address.Address{at.At(0), at.Under(unpatched), at.Under(patched), left, left.Turn(left.Branches[0])} {
 			if got := drawTable(t, other, withButtons()); !slices.Equal(got.row, want.row) || got.startsOpen != want.startsOpen {
 				t.Errorf("%s has %+v, want %+v", other, got, want)
 			}
@@ -186,7 +186,7 @@ func TestFoldOfAnotherModuleHasChips(t *testing.T) {
 }
 
 func TestTableListsEveryColumn(t *testing.T) {
-	_, columns := stageAt(parseRunLink(t, "hdds-17579?k=23&p=report")).Table()
+	_, columns := diagramAt(parseRunLink(t, "hdds-17579?k=23&p=report")).Table()
 	for _, key := range []string{"raft-log", "table-cache", "rocksdb", "last-applied-index", "bucket-lock"} {
 		if !slices.ContainsFunc(columns, func(c diagram.Column) bool { return c.Key == key }) {
 			t.Errorf("the table lacks %s", key)
@@ -206,7 +206,7 @@ func TestMainRunsKeepTheirFailureInTheRow(t *testing.T) {
 }
 
 func TestLogHasNarrowSpareSlots(t *testing.T) {
-	markup := render(t, stageAt(parseRunLink(t, "hdds-17579?k=23&p=report")).Render(diagram.Options{}))
+	markup := render(t, diagramAt(parseRunLink(t, "hdds-17579?k=23&p=report")).Render(diagram.Options{}))
 	if got := strings.Count(markup, "spare-slot"); got != 4 {
 		t.Errorf("%d slots and heads are narrow, want the last slot of three OMs, and its head", got)
 	}

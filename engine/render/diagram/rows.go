@@ -68,10 +68,10 @@ func (r *renderer) newShownTable() *shownTable {
 	rowWidth := widthOf(t.first)
 	r.finishRow(t)
 	r.chooseShelves(t)
-	rowWidth = max(rowWidth, min(widthOf(t.first), r.layout.room))
+	rowWidth = max(rowWidth, min(widthOf(t.first), r.layout.width))
 	line := textwidth.Em(0) // the width of one line of the fold
 	if t.fold.showsColumns() {
-		line = min(widthOf(t.later), laterSectionRoom)
+		line = min(widthOf(t.later), laterSectionWidth)
 	}
 	optional := r.widenConstants(t.first) // a narrow window breaks them again, rather than stack the columns
 	t.sections = []shownSection{r.newShownSection(t, t.first, true)}
@@ -102,8 +102,8 @@ func (r *renderer) isLowRow(t *table, row int) bool {
 	return r.layout.is(slimLayout) && t.replicas[row].Size == scene.Narrow && t.feet[row] == nil
 }
 
-// stageClass returns the CSS classes of the stage. t may be nil.
-func (r *renderer) stageClass(t *shownTable) string {
+// diagramClass returns the CSS classes of the stage. t may be nil.
+func (r *renderer) diagramClass(t *shownTable) string {
 	return joinClasses(
 		"stage",
 		r.layout.class,
@@ -151,7 +151,7 @@ func (r *renderer) newShownSection(t *shownTable, columns []*column, isFirst boo
 // first, and then the column with its cause. The columns in which the presets fail may be different, and follow.
 // A chapter keeps the order in which its text leads through the columns.
 func (r *renderer) phoneOrderClass(t *table, c *column) string {
-	own := slices.IndexFunc(r.harmPlaces, func(at placeKey) bool { return at.place == c.ID() && t.rowOf(at.node) >= 0 })
+	own := slices.IndexFunc(r.failingPlaces, func(at placeKey) bool { return at.place == c.ID() && t.rowOf(at.node) >= 0 })
 	switch {
 	case r.isNarrated():
 		return ""
@@ -175,7 +175,7 @@ func (r *renderer) failsInSomePreset(t *table, c *column) bool {
 	if c.isLog && !t.isDeclared {
 		return false
 	}
-	return c.isCompared && slices.Contains(r.survey.harmed[r.shape], c.ID())
+	return c.isCompared && slices.Contains(r.survey.failed[r.shape], c.ID())
 }
 
 // stripTrails reports whether a phone moves the strip of outside nodes below the table, so that a featured place
@@ -185,7 +185,7 @@ func (r *renderer) stripTrails(t *shownTable, strip []scene.Node) bool {
 		return false
 	}
 	return !slices.ContainsFunc(strip, func(n scene.Node) bool {
-		isFlagged := slices.ContainsFunc(r.harmPlaces, func(at placeKey) bool { return at.node == n.Key })
+		isFlagged := slices.ContainsFunc(r.failingPlaces, func(at placeKey) bool { return at.node == n.Key })
 		return isFlagged || r.Foot != nil && r.Foot(n) != nil
 	})
 }
@@ -313,7 +313,7 @@ func (r *renderer) placeMarks(cell *shownCell, c *column, p shownPlace) {
 			m.width = c.percentThrough(m.Through)
 		}
 		isEdge := namesBarEdge(m.Mark) || repeatsAppliedEdge(m.Mark, p.Items) && !selectsAny(r.Focus, m.Cells)
-		isPlain := m.Flag == scene.NoFlag && m.shippedNote == ""
+		isPlain := m.Flag == scene.NoFlag && m.unpatchedNote == ""
 		if c.isSentence(i) && p.Marks[i].Sentence != "" {
 			m.Label = cmp.Or(m.Sentence, m.Label) // a hidden mark has only its "?"
 			cell.sentences = append(cell.sentences, separateMarks([]shownMark{m})...)
@@ -337,12 +337,12 @@ func (r *renderer) placeMarks(cell *shownCell, c *column, p shownPlace) {
 // cell has room. The item's tooltip always has the note.
 func (c *column) noteClass(item shownItem) string {
 	switch {
-	case item.shippedNote == "":
+	case item.unpatchedNote == "":
 		return ""
 	case c.isLog, c.Shape == scene.Queue, c.Shape == scene.BigValue, item.Sub != "" && c.lines < firstSectionLines:
 		return "sr"
 	}
-	return (0.95 * textwidth.Wrapped(c.lines, item.Text, item.Sub, item.shippedNote)).From()
+	return (0.95 * textwidth.Wrapped(c.lines, item.Text, item.Sub, item.unpatchedNote)).From()
 }
 
 // signForms returns the sign of a column, and a short form for a window in which it has no room.

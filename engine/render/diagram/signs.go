@@ -10,7 +10,7 @@ type Signs uint32
 
 // The low bits of Signs stand for the looks, as 1<<look. The other signs follow.
 const (
-	SignHarm     Signs = 1 << (len(looks) + iota) // the failure
+	SignFailure  Signs = 1 << (len(looks) + iota) // the failure
 	SignCause                                     // its cause
 	SignApart                                     // a value that differs in a second run
 	SignBreaking                                  // an event that violates a property
@@ -42,7 +42,7 @@ func (s Signs) onlyIf(condition bool) Signs {
 }
 
 // allSigns holds the signs of the general legend: all looks, and the highlights of a single run.
-const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged | signInvolved |
+const allSigns = (SignFailure - 1) | SignFailure | SignCause | signChanged | signInvolved |
 	signCure | signPatch | signAgrees | signUncommitted | signCompared | signDamaged | signNodeFault | signLostMessage
 
 // itemLegendSign returns the legend entry for item.Look, such as "on disk". It returns the empty set
@@ -60,7 +60,7 @@ func sceneLegendSigns(drawing scene.Scene) (signs Signs) {
 		}
 	}
 	if drawing.HasFlag(scene.Harm) {
-		signs |= SignHarm
+		signs |= SignFailure
 	}
 	if drawing.HasFlag(scene.Cause) {
 		signs |= SignCause

@@ -10,7 +10,7 @@ import (
 const laptopPairWidth textwidth.Em = 80
 
 // FittingSpare returns the IDs in o.Spare whose places are in the row, if the stage is rendered with o.
-func (s *Stage) FittingSpare(o Options) (ids []string) {
+func (s *Diagram) FittingSpare(o Options) (ids []string) {
 	t := newRenderer(s, o).newTable()
 	if t == nil {
 		return nil
@@ -32,14 +32,14 @@ func (r *renderer) addSpareColumns(t *table, columns []*column) {
 	if t.first[0].density > roomy {
 		return // a row that had to be narrowed has no room to spare
 	}
-	room := laptopPairWidth - r.layout.boxWidth
+	width := laptopPairWidth - r.layout.boxWidth
 	row := slices.Clone(t.first)
 	for _, c := range columns {
 		if slices.Contains(row, c) || !slices.Contains(r.Spare, c.ID()) {
 			continue
 		}
 		planBeside(c, t.first)
-		if widthOf(row)+c.width <= room && !isHigher(c, t.first) {
+		if widthOf(row)+c.width <= width && !isHigher(c, t.first) {
 			row = append(row, c)
 		}
 	}

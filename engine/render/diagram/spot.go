@@ -7,7 +7,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// A placeKey identifies a place in a scene. It stays valid when [Stage.Cut] removes other places.
+// A placeKey identifies a place in a scene. It stays valid when [Diagram.Cut] removes other places.
 type placeKey struct{ node, place string }
 
 // A spot identifies an item or a mark in a scene.
@@ -99,7 +99,7 @@ func (r *renderer) isVisible(at spot) bool {
 		return false
 	case r.Compact && !isEssential(n, p):
 		return false
-	case at.isMark && at.index >= len(p.Marks): // [Stage.Cut] has removed the mark
+	case at.isMark && at.index >= len(p.Marks): // [Diagram.Cut] has removed the mark
 		return false
 	case at.isMark:
 		mark := p.Marks[at.index]

@@ -10,7 +10,7 @@ import (
 
 // findSubject returns the spot that the caption of a key event is about. It gets the only strong highlight of the
 // step. A spot without a place stands for a whole node. For a routine step, the result is the zero spot.
-func (s *Stage) findSubject(key engine.KeyEvent) spot {
+func (s *Diagram) findSubject(key engine.KeyEvent) spot {
 	if key.Name == "" || key.NamesFailure && hasTrees(s.Scene) { // an opened file does not say which process is at fault
 		return spot{}
 	}
@@ -38,7 +38,7 @@ func (s *Stage) findSubject(key engine.KeyEvent) spot {
 }
 
 // isNewAt reports whether the step has put something into a spot of p.
-func (s *Stage) isNewAt(p scene.Place, at spot) bool {
+func (s *Diagram) isNewAt(p scene.Place, at spot) bool {
 	old, _ := placeAt(s.before, at.placeKey)
 	if at.isMark {
 		return at.index < len(old.Marks) && old.Marks[at.index].Label != p.Marks[at.index].Label

@@ -22,7 +22,7 @@ type survey struct {
 	strips  map[placeKey]textwidth.Em // the longest line of each place of an outside node, by stripKey
 	failing map[string]string         // the place that shows the failure, by shapeKey; the key "" has the first one found
 	flagged map[string][]string       // the places of the failures and their causes, by shapeKey
-	harmed  map[string][]string       // the places that show the failure at any step, by shapeKey
+	failed  map[string][]string       // the places that show the failure at any step, by shapeKey
 
 	changedUntilFailure map[string]map[string]bool // the places that change up to a first failure, by rowShapeKey
 
@@ -63,7 +63,7 @@ func dropUnusedScopes(cache *sync.Map) {
 func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 	v := &survey{
 		extents: map[string]extent{}, strips: map[placeKey]textwidth.Em{}, failing: map[string]string{},
-		flagged: map[string][]string{}, harmed: map[string][]string{}, usedSlots: map[string]int{},
+		flagged: map[string][]string{}, failed: map[string][]string{}, usedSlots: map[string]int{},
 		changedUntilFailure: map[string]map[string]bool{},
 	}
 	source := analysis.Replaying()
@@ -114,8 +114,8 @@ func (v *survey) addRun(f *analysis.ExtendedRun) {
 		}
 		v.addStrips(drawing)
 		v.hasRemarks = v.hasRemarks || hasRemark(drawing)
-		if harms := flaggedSpots(drawing, scene.Harm); len(harms) > 0 && !slices.Contains(v.harmed[shape], harms[0].place) {
-			v.harmed[shape] = append(v.harmed[shape], harms[0].place)
+		if failures := flaggedSpots(drawing, scene.Harm); len(failures) > 0 && !slices.Contains(v.failed[shape], failures[0].place) {
+			v.failed[shape] = append(v.failed[shape], failures[0].place)
 		}
 	}
 	if f.Marks.Failure >= 0 {
@@ -172,7 +172,7 @@ func (v *survey) addStrips(drawing scene.Scene) {
 	}
 }
 
-func (v *survey) addFailure(f *analysis.ExtendedRun, start *Stage) {
+func (v *survey) addFailure(f *analysis.ExtendedRun, start *Diagram) {
 	drawing := sceneFlaggedByOutcome(f, f.Marks.Failure)
 	spots := slices.Concat(flaggedSpots(drawing, scene.Harm), flaggedSpots(drawing, scene.Cause))
 	shape := shapeKey(start.initial)

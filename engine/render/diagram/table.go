@@ -70,12 +70,12 @@ func declaredRowKeys(drawing scene.Scene) (keys []string) {
 }
 
 // replicasOf returns the nodes of a scene that the stage draws as rows.
-func (s *Stage) replicasOf(drawing scene.Scene) []scene.Node {
+func (s *Diagram) replicasOf(drawing scene.Scene) []scene.Node {
 	return slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return !slices.Contains(s.replicas, n.Key) })
 }
 
 // newColumns returns the columns of some replicas, in the order of their places.
-func (s *Stage) newColumns(nodes []scene.Node) (columns []*column) {
+func (s *Diagram) newColumns(nodes []scene.Node) (columns []*column) {
 	for _, n := range nodes {
 		next := len(columns) // a place that earlier replicas lack is inserted after the place before it
 		for _, p := range n.Places {
@@ -90,7 +90,7 @@ func (s *Stage) newColumns(nodes []scene.Node) (columns []*column) {
 	return columns
 }
 
-func (s *Stage) newColumn(nodes []scene.Node, first scene.Place) *column {
+func (s *Diagram) newColumn(nodes []scene.Node, first scene.Place) *column {
 	c := &column{Place: first}
 	for _, n := range nodes {
 		p := replicas.Counterpart(n, first)
@@ -101,7 +101,7 @@ func (s *Stage) newColumn(nodes []scene.Node, first scene.Place) *column {
 		}
 	}
 	c.initial = s.placesIn(s.initial, first)
-	if c.initial == nil { // the scene of step 0 lacks the place, for example because [Stage.Cut] has added it
+	if c.initial == nil { // the scene of step 0 lacks the place, for example because [Diagram.Cut] has added it
 		c.initial = []scene.Place{first}
 	}
 	c.isCompared = replicas.AreCompared(c.initial)
@@ -114,7 +114,7 @@ func (s *Stage) newColumn(nodes []scene.Node, first scene.Place) *column {
 }
 
 // placesIn returns the places of the replicas of a scene that line up with p.
-func (s *Stage) placesIn(drawing scene.Scene, p scene.Place) (places []scene.Place) {
+func (s *Diagram) placesIn(drawing scene.Scene, p scene.Place) (places []scene.Place) {
 	for _, key := range s.replicas {
 		if own := replicas.Counterpart(drawing.Node(key), p); own != nil {
 			places = append(places, *own)
@@ -128,7 +128,7 @@ func (r *renderer) newTable() *table {
 	t := &table{replicas: r.replicasOf(r.Scene), failing: cmp.Or(r.survey.failing[r.shape], r.survey.failing[""])}
 	columns := r.newColumns(t.replicas)
 	declaresRow := slices.ContainsFunc(columns, func(c *column) bool { return isInRow(c.Place) })
-	t.isDeclared = declaresRow && (!r.Compact || r.Room > 0)
+	t.isDeclared = declaresRow && (!r.Compact || r.Width > 0)
 	t.feet = r.feetOf(t.replicas)
 	r.layout = r.chooseLayout(t)
 	if len(t.replicas) == 0 {
@@ -143,7 +143,7 @@ func (r *renderer) newTable() *table {
 		r.chooseRow(t, columns)
 	case r.layout.isLow:
 		planWidths(columns, r.layout.lines)
-		t.first = r.choosePairedSection(columns, t.failing, r.layout.room)
+		t.first = r.choosePairedSection(columns, t.failing, r.layout.width)
 	default:
 		r.chooseDefaultRow(t, columns)
 	}
@@ -193,9 +193,9 @@ func (r *renderer) measure(c *column) {
 func (r *renderer) chooseDefaultRow(t *table, columns []*column) {
 	planWidths(columns, firstSectionLines)
 	if r.layout.isDetailed {
-		wrapHeadsOfLog(columns, r.layout.room)
+		wrapHeadsOfLog(columns, r.layout.width)
 	}
-	t.first, t.later = chooseFirstSection(groupPipelines(columns), t.failing, r.layout.room)
+	t.first, t.later = chooseFirstSection(groupPipelines(columns), t.failing, r.layout.width)
 	planWidths(t.later, laterSectionLines)
 	if r.layout.lines < firstSectionLines {
 		planWidths(t.first, r.layout.lines)
@@ -203,14 +203,14 @@ func (r *renderer) chooseDefaultRow(t *table, columns []*column) {
 }
 
 // wrapHeadsOfLog narrows the columns if the names of a log's entries alone would push a compared column out of the row.
-func wrapHeadsOfLog(columns []*column, room textwidth.Em) {
+func wrapHeadsOfLog(columns []*column, width textwidth.Em) {
 	compared := slices.DeleteFunc(slices.Clone(columns), func(c *column) bool { return !c.isCompared })
 	hasLog := slices.ContainsFunc(compared, func(c *column) bool { return c.isLog })
-	if !hasLog || widthOf(compared) <= room {
+	if !hasLog || widthOf(compared) <= width {
 		return
 	}
 	planDensely(columns, firstSectionLines, wrapped)
-	if widthOf(compared) > room {
+	if widthOf(compared) > width {
 		planWidths(columns, firstSectionLines)
 	}
 }
@@ -240,25 +240,25 @@ func groupPipelines(columns []*column) (groups [][]*column) {
 // chooseFirstSection divides the groups of columns between the row and the fold. If all fit the room, all go into the
 // row. Otherwise the row gets the first group, and the group with the failing place even if that is a little too
 // wide. While there is room, it then gets groups with a compared place, and then groups with an essential place.
-func chooseFirstSection(groups [][]*column, failing string, room textwidth.Em) (first, later []*column) {
+func chooseFirstSection(groups [][]*column, failing string, width textwidth.Em) (first, later []*column) {
 	all := slices.Concat(groups...)
-	if widthOf(all) <= room {
+	if widthOf(all) <= width {
 		return all, nil
 	}
 	var chosen []*column
-	take := func(room textwidth.Em, matters func(*column) bool) {
+	take := func(width textwidth.Em, matters func(*column) bool) {
 		for _, group := range groups {
-			fits := chosen == nil || widthOf(chosen)+widthOf(group) <= room
+			fits := chosen == nil || widthOf(chosen)+widthOf(group) <= width
 			if fits && !slices.Contains(chosen, group[0]) && slices.ContainsFunc(group, matters) {
 				chosen = append(chosen, group...)
 			}
 		}
 	}
 	const squeeze = 1.15
-	take(room, func(c *column) bool { return c == all[0] })
-	take(room*squeeze, func(c *column) bool { return c.ID() == failing })
-	take(room, func(c *column) bool { return c.isCompared })
-	take(room, func(c *column) bool { return c.isEssential })
+	take(width, func(c *column) bool { return c == all[0] })
+	take(width*squeeze, func(c *column) bool { return c.ID() == failing })
+	take(width, func(c *column) bool { return c.isCompared })
+	take(width, func(c *column) bool { return c.isEssential })
 	for _, c := range all {
 		if slices.Contains(chosen, c) {
 			first = append(first, c)
@@ -272,7 +272,7 @@ func chooseFirstSection(groups [][]*column, failing string, room textwidth.Em) (
 // choosePairedSection returns the columns of a compared run, which has no fold. The first column, the failure and its
 // cause are always included. While there is room, it adds the other places that failures flag, then the compared
 // places, and then the essential places.
-func (r *renderer) choosePairedSection(columns []*column, failing string, room textwidth.Em) []*column {
+func (r *renderer) choosePairedSection(columns []*column, failing string, width textwidth.Em) []*column {
 	needed := []string{failing}
 	if r.pairedPlaces != nil {
 		needed = append(needed, r.pairedPlaces()...)
@@ -280,7 +280,7 @@ func (r *renderer) choosePairedSection(columns []*column, failing string, room t
 	chosen := slices.DeleteFunc(slices.Clone(columns), func(c *column) bool { return c != columns[0] && !slices.Contains(needed, c.ID()) })
 	take := func(group ...*column) {
 		group = slices.DeleteFunc(slices.Clone(group), func(c *column) bool { return slices.Contains(chosen, c) })
-		if widthOf(chosen)+widthOf(group) <= room {
+		if widthOf(chosen)+widthOf(group) <= width {
 			chosen = append(chosen, group...)
 		}
 	}

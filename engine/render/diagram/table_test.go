@@ -55,7 +55,7 @@ func cellsDiffer(view engine.View, replicas []scene.Node, rows *regexp.Regexp) (
 }
 
 // eachRandomRun calls check with seeded random runs of each report, and with its patched run.
-func eachRandomRun(t *testing.T, runs int, check func(t *testing.T, account *analysis.Result)) {
+func eachRandomRun(t *testing.T, runs int, check func(t *testing.T, result *analysis.Result)) {
 	for _, s := range reports() {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
@@ -107,9 +107,9 @@ func differsOnlyInCells(f *analysis.ExtendedRun, step int, key string) bool {
 func TestSignsFollowTheCells(t *testing.T) { testSignsFollowTheCells(t, 1) }
 
 func testSignsFollowTheCells(t *testing.T, runs int) {
-	eachRandomRun(t, runs, func(t *testing.T, account *analysis.Result) {
-		f := account.Extended
-		annotator := diagram.NewAnnotator(account)
+	eachRandomRun(t, runs, func(t *testing.T, result *analysis.Result) {
+		f := result.Extended
+		annotator := diagram.NewAnnotator(result)
 		s := f.Setup.Scenario()
 		firstShape := ""
 		for step := range f.Trace.Steps {
@@ -119,17 +119,17 @@ func testSignsFollowTheCells(t *testing.T, runs int) {
 			if shape := shapeOf(markup); step == 0 {
 				firstShape = shape
 			} else if shape != firstShape {
-				t.Fatalf("%s: the stage has changed its shape (-step 0 +step %d):\n%s", account.At, step, cmp.Diff(firstShape, shape))
+				t.Fatalf("%s: the stage has changed its shape (-step 0 +step %d):\n%s", result.At, step, cmp.Diff(firstShape, shape))
 			}
 			replicas, columns := drawn.Table()
 			isSingleOM := s.ID == "hdds-17579" && !f.Trace.ComparesReplicas() // it declares its row
 			if (replicas != nil) != (f.Trace.ComparesReplicas() || isSingleOM) {
-				t.Fatalf("%s has %d rows, want some exactly if it compares replicas or has a single OM", account.At, len(replicas))
+				t.Fatalf("%s has %d rows, want some exactly if it compares replicas or has a single OM", result.At, len(replicas))
 			}
 			for key, rows := range comparedCells[s.ID] {
 				i := slices.IndexFunc(columns, func(c diagram.Column) bool { return c.Key == key })
 				if i < 0 && replicas != nil {
-					t.Fatalf("%s has no column %s", account.At, key)
+					t.Fatalf("%s has no column %s", result.At, key)
 				}
 				if i < 0 {
 					continue
@@ -143,7 +143,7 @@ func testSignsFollowTheCells(t *testing.T, runs int) {
 					continue
 				}
 				if sign := columns[i].Sign; !signFits(sign, differs, isCompared) || strings.HasPrefix(sign, "✓") != f.HasConverged(step) {
-					t.Errorf("%s, step %d: %s has the sign %q, and its cells differ: %t", account.At, step, key, sign, differs)
+					t.Errorf("%s, step %d: %s has the sign %q, and its cells differ: %t", result.At, step, key, sign, differs)
 					return
 				}
 			}
@@ -177,8 +177,8 @@ func TestLaneFollowsTheRun(t *testing.T) { testLaneFollowsTheRun(t, 1) }
 func testLaneFollowsTheRun(t *testing.T, runs int) {
 	moods := map[replicas.Relation]string{replicas.Same: "agree", replicas.SameData: "agree", replicas.Lags: "lag",
 		replicas.Damaged: "damage", replicas.Conflict: "differ", replicas.Diverged: "diverged"}
-	eachRandomRun(t, runs, func(t *testing.T, account *analysis.Result) {
-		f := account.Extended
+	eachRandomRun(t, runs, func(t *testing.T, result *analysis.Result) {
+		f := result.Extended
 		for step := range f.Trace.Steps {
 			got := laneAt(t, f, step)
 			want := []string{moods[f.Replicas().At(step).Relation()]}
@@ -194,16 +194,16 @@ func testLaneFollowsTheRun(t *testing.T, runs int) {
 			}
 			saysEqual := got == "agree" || got == "converged"
 			if saysEqual && f.Trace.ReplicasDiffer(step) && allAreRunning(f.Trace, step) {
-				t.Fatalf("%s: the lane says %q of step %d, where the model finds a difference", account.At, got, step)
+				t.Fatalf("%s: the lane says %q of step %d, where the model finds a difference", result.At, got, step)
 			}
 			if !slices.Contains(want, got) {
-				t.Fatalf("%s: the lane says %q of step %d, want one of %q", account.At, got, step, want)
+				t.Fatalf("%s: the lane says %q of step %d, want one of %q", result.At, got, step, want)
 			}
 		}
 	})
 }
 
-func columnOf(t *testing.T, drawn *diagram.Stage, key string) diagram.Column {
+func columnOf(t *testing.T, drawn *diagram.Diagram, key string) diagram.Column {
 	t.Helper()
 	_, columns := drawn.Table()
 	i := slices.IndexFunc(columns, func(c diagram.Column) bool { return c.Key == key })

@@ -12,9 +12,9 @@ import (
 
 // The widths with which every layout plans a table.
 const (
-	maxColumnWidth   textwidth.Em = 48
-	laterSectionRoom textwidth.Em = 71
-	foldLineRoom     textwidth.Em = 50 // for the titles of the fold and its changes
+	maxColumnWidth    textwidth.Em = 48
+	laterSectionWidth textwidth.Em = 71
+	foldLineWidth     textwidth.Em = 50 // for the titles of the fold and its changes
 
 	tablePadding    textwidth.Em = 3
 	namesWidth      textwidth.Em = 3.5

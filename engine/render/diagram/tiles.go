@@ -34,9 +34,9 @@ func hasTiles(c *column) bool { return c.hasTiles }
 
 // chooseTiles gives tiles to each log of the row whose words fit them, and widens it as needed.
 func (r *renderer) chooseTiles(row []*column) {
-	room := r.layout.room
+	available := r.layout.width
 	if len(r.cards()) == 0 {
-		room += tileSqueeze
+		available += tileSqueeze
 	}
 	labelLines := 0
 	for _, c := range row {
@@ -54,7 +54,7 @@ func (r *renderer) chooseTiles(row []*column) {
 		}
 		lines := 2 + c.tileNameLines() // with the number and the state
 		width := max(c.width, textwidth.Em(math.Ceil(float64(c.tilePitch()*c.spanOf(len(c.Items))+columnGap))))
-		if lines+labelLines <= maxTileLines && widthOf(row)-c.width+width <= room {
+		if lines+labelLines <= maxTileLines && widthOf(row)-c.width+width <= available {
 			c.hasTiles = true
 			c.width = width
 		}

@@ -19,7 +19,7 @@ type trip struct {
 const wholePlace = -1
 
 // findTrip returns the trip of a key event whose subject is known.
-func (s *Stage) findTrip(key engine.KeyEvent, passages []engine.Passage) trip {
+func (s *Diagram) findTrip(key engine.KeyEvent, passages []engine.Passage) trip {
 	switch {
 	case s.subject == spot{} || hasTrees(s.Scene):
 		return trip{}
@@ -47,7 +47,7 @@ func (s *Stage) findTrip(key engine.KeyEvent, passages []engine.Passage) trip {
 // findEqualIn is for a subject that a check has sent to a place for the past, such as a command that was dropped as
 // a duplicate. If the check's spot is a whole place that has an item with the subject's text, it returns that item.
 // Otherwise it returns at.
-func (s *Stage) findEqualIn(at spot) spot {
+func (s *Diagram) findEqualIn(at spot) spot {
 	own, _ := placeAt(s.Scene, s.subject.placeKey)
 	isItem := !s.subject.isMark && 0 <= s.subject.index && s.subject.index < len(own.Items)
 	if at.index != wholePlace || !isItem || !own.Recalls {
@@ -64,7 +64,7 @@ func (s *Stage) findEqualIn(at spot) spot {
 // checksUnprompted reports whether the subject's node makes its check on its own initiative: it takes the step, and
 // receives nothing that was sent earlier. A message that reaches it within the step is then a result of the check,
 // as when a node looks up an address and downloads from there.
-func (s *Stage) checksUnprompted(passages []engine.Passage) bool {
+func (s *Diagram) checksUnprompted(passages []engine.Passage) bool {
 	isPrompt := func(p engine.Passage) bool { return p.Phase == engine.Received && p.Named().To == s.actor }
 	return s.subject.node == s.actor && !slices.ContainsFunc(passages, isPrompt)
 }
@@ -101,7 +101,7 @@ func isNamed(p scene.Place, at spot, name string) bool {
 
 // findSource returns the spot that an item came from: the start of an arrow that leads to it, or else its position
 // in the earlier scene. It returns the zero spot if there is neither, or if the item stayed in the same place.
-func (s *Stage) findSource(item scene.Item) spot {
+func (s *Diagram) findSource(item scene.Item) spot {
 	for _, arrow := range s.Scene.Arrows {
 		if item.ID != "" && arrow.To == item.ID {
 			return findNamed(s.Scene, arrow.From)
@@ -125,7 +125,7 @@ func (s *Stage) findSource(item scene.Item) spot {
 
 // findFormerLeader returns the node that led before, if the subject is a node that has just become the leader.
 // Otherwise it returns the zero spot.
-func (s *Stage) findFormerLeader() spot {
+func (s *Diagram) findFormerLeader() spot {
 	heir := s.subject.node
 	if !s.Scene.Node(heir).Leads || s.before.Node(heir).Leads {
 		return spot{}
@@ -137,7 +137,7 @@ func (s *Stage) findFormerLeader() spot {
 }
 
 // isRemovedAt reports whether the step has emptied a slot, which now has item.
-func (s *Stage) isRemovedAt(at spot, item scene.Item) bool {
+func (s *Diagram) isRemovedAt(at spot, item scene.Item) bool {
 	old, _ := placeAt(s.before, at.placeKey)
 	isGone := item.Look == scene.Absent || item.Look == scene.Deleted
 	if !isGone || at.index >= len(old.Items) {

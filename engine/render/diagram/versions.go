@@ -48,19 +48,19 @@ func findNodeVersion(setup engine.Setup, t engine.Trace, step int, component str
 }
 
 // labelVersions gives the nodes of a stage a line for their versions, if a patch switch cannot show those at every step.
-func (a *Annotator) labelVersions(s *Stage, step int) {
-	setup := a.forecast.Setup
-	trace := a.forecast.Trace
-	if name, _ := a.account.Preset(); name != "" {
+func (a *Annotator) labelVersions(s *Diagram, step int) {
+	setup := a.extended.Setup
+	trace := a.extended.Trace
+	if name, _ := a.result.Preset(); name != "" {
 		ofPreset, _, err := setup.Scenario().Preset(name)
 		s.presetHasOtherVersions = err == nil && runsOtherFix(ofPreset)
 	}
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	s.mayUpgrade = declaredUpgrades(setup) != nil
-	startsWithOtherFix := setup != unpatched && a.shipped == nil
+	startsWithOtherFix := setup != unpatched && a.unpatched == nil
 	s.hasOtherVersions = s.mayUpgrade || startsWithOtherFix
 	patched, _ := compare.WithRole(setup, engine.SetupPatched)
-	isPartlyPatched := a.shipped != nil && setup != patched // a saved page has no switches that say on which nodes
+	isPartlyPatched := a.unpatched != nil && setup != patched // a saved page has no switches that say on which nodes
 	if !s.hasOtherVersions && !isPartlyPatched {
 		return
 	}
@@ -74,7 +74,7 @@ func (a *Annotator) labelVersions(s *Stage, step int) {
 
 // runsOtherFix reports whether some component runs a version that is neither the unpatched nor the patched one.
 func runsOtherFix(setup engine.Setup) bool {
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	return setup != unpatched && !differsOnlyByPatch(setup)
 }
 

@@ -50,8 +50,8 @@ func TestNodeVersion(t *testing.T) {
 
 var versionLabels = regexp.MustCompile(`class="ver[ "][^>]*>([^<]*)`)
 
-// TestStageWithoutControlsNamesVersions renders stages as a saved page does.
-func TestStageWithoutControlsNamesVersions(t *testing.T) {
+// TestDiagramWithoutControlsNamesVersions renders stages as a saved page does.
+func TestDiagramWithoutControlsNamesVersions(t *testing.T) {
 	for _, c := range []struct {
 		name, link string
 		step       int

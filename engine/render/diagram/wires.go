@@ -87,11 +87,11 @@ func verticalWire(x, tail float64, label string) wire {
 // withLabelInward returns a copy of the vertical arrow w with its label moved. The label is raised above the first
 // arrow that runs sideways. Near an edge of the stage it faces inward, so that it is not cut off.
 func (w wire) withLabelInward() wire {
-	const room = 26 // percent
+	const width = 26 // percent
 	switch {
-	case w.x1 < room:
+	case w.x1 < width:
 		w.anchor = "start"
-	case w.x1 > 100-room:
+	case w.x1 > 100-width:
 		w.anchor = "end"
 	}
 	w.lane = laneHeights[len(laneHeights)-1] // above the first arrow that runs sideways

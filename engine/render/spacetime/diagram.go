@@ -49,9 +49,9 @@ type Row struct {
 
 // Span is an outcome that lasts from one step to another, both included.
 type Span struct {
-	From, To   int
-	Outcome    engine.Outcome
-	Unpromised bool
+	From, To int
+	Outcome  engine.Outcome
+	Optional bool
 }
 
 // Of returns the diagram of the steps of a trace between from and to, both included, with at as the
@@ -198,9 +198,9 @@ func propertyRows(t engine.Trace, from, to int) []Row {
 
 // addOutcome extends the row by the outcome of step n, which must be the next one.
 func (r *Row) addOutcome(n int, v engine.Verdict) {
-	if i := len(r.Spans) - 1; i >= 0 && r.Spans[i].Outcome == v.Outcome && r.Spans[i].Unpromised == v.Unpromised {
+	if i := len(r.Spans) - 1; i >= 0 && r.Spans[i].Outcome == v.Outcome && r.Spans[i].Optional == v.Optional {
 		r.Spans[i].To = n
 		return
 	}
-	r.Spans = append(r.Spans, Span{n, n, v.Outcome, v.Unpromised})
+	r.Spans = append(r.Spans, Span{n, n, v.Outcome, v.Optional})
 }

@@ -248,7 +248,7 @@ func (p *pen) drawPropertyRow(r Row, y int) {
 		x := (s.From - p.d.Steps[0].N) * p.column
 		end := (s.To - p.d.Steps[0].N + 1) * p.column
 		switch {
-		case s.Outcome == engine.Broken && s.Unpromised:
+		case s.Outcome == engine.Broken && s.Optional:
 			p.drawRect("unpromised", x+1, y+1, end-x-2, bar-2)
 		case s.Outcome == engine.Broken:
 			p.drawRect("broken", x+1, y, end-x-2, bar)

@@ -43,10 +43,10 @@ func (s Step) label() string {
 
 // wrapText breaks a text between its words into lines of at most room pixels. A word that is wider
 // has a line of its own.
-func wrapText(text string, room int) []string {
+func wrapText(text string, width int) []string {
 	var lines []string
 	for _, word := range strings.Fields(text) {
-		if n := len(lines); n > 0 && estimateTextWidth(lines[n-1]+" "+word) <= room {
+		if n := len(lines); n > 0 && estimateTextWidth(lines[n-1]+" "+word) <= width {
 			lines[n-1] += " " + word
 			continue
 		}

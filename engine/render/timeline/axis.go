@@ -13,7 +13,7 @@ import (
 const (
 	designWidth = 76  // the lanes of a window that is 1280 pixels wide have a little more
 	textGap     = 0.3 // between two texts
-	dotRoom     = 1   // to each side of a numbered dot
+	dotWidth    = 1   // to each side of a numbered dot
 	maxSlots    = 48  // with more texts than this, the steps are evenly spaced
 )
 
@@ -65,14 +65,14 @@ func newAxis(slots []slot, last int) (a axis) {
 // tenth, but not below the size of a dot. It reports whether any slot has changed.
 func shrink(slots []slot) (hasShrunk bool) {
 	if i := slices.IndexFunc(slots, func(s slot) bool { return s.isOptional }); i >= 0 {
-		slots[i].left, slots[i].right = dotRoom, dotRoom
+		slots[i].left, slots[i].right = dotWidth, dotWidth
 		slots[i].isOptional = false
 		return true
 	}
 	for i, s := range slots {
-		if s.left > dotRoom {
-			slots[i].left = max(0.9*s.left, dotRoom)
-			slots[i].right = max(0.9*s.right, dotRoom)
+		if s.left > dotWidth {
+			slots[i].left = max(0.9*s.left, dotWidth)
+			slots[i].right = max(0.9*s.right, dotWidth)
 			hasShrunk = true
 		}
 	}
@@ -82,12 +82,12 @@ func shrink(slots []slot) (hasShrunk bool) {
 // newGrowingAxis is like newAxis, but leaves room at its end. While there is enough of that, a new step
 // hardly moves the earlier ones.
 func newGrowingAxis(slots []slot, last int) axis {
-	const room = 1.06
+	const width = 1.06
 	slices.SortStableFunc(slots, func(a, b slot) int { return cmp.Compare(a.step, b.step) })
-	if a := (spacing{dot: 1.2, reserved: 1}).pack(slots, last); a.width()*room <= designWidth {
+	if a := (spacing{dot: 1.2, reserved: 1}).pack(slots, last); a.width()*width <= designWidth {
 		return a.dividedBy(designWidth)
 	}
-	return newAxis(slots, last).dividedBy(room)
+	return newAxis(slots, last).dividedBy(width)
 }
 
 func (a axis) dividedBy(width float64) axis {
@@ -113,7 +113,9 @@ func packLoosest(slots []slot, last int) (a axis) {
 
 // clearance returns how much room the steps of all lanes leave free on one side of a text. side is the width of
 // the text on that side. The result is enough to keep dots on adjacent lanes apart.
-func (s spacing) clearance(side float64) float64 { return max(side*s.reserved, min(side, dotRoom/2.0)) }
+func (s spacing) clearance(side float64) float64 {
+	return max(side*s.reserved, min(side, dotWidth/2.0))
+}
 
 // pack returns an axis in em, with each slot as far left as the spacing allows.
 func (s spacing) pack(slots []slot, last int) axis {

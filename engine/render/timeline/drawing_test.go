@@ -61,7 +61,7 @@ func TestMainRunsNameEveryKeyEvent(t *testing.T) {
 	for _, s := range reports() {
 		for _, preset := range []string{"report", "patched"} {
 			r := runAt(t, s.ID+"?p="+preset)
-			for _, n := range namesOf(drawingOf(max(r.forecast.Marks.Failure, r.forecast.Marks.Acts), r).layOut()) {
+			for _, n := range namesOf(drawingOf(max(r.extended.Marks.Failure, r.extended.Marks.Acts), r).layOut()) {
 				for _, width := range []textwidth.Em{besidePanel, designWidth} {
 					if n.text != "" && !hasLabel(n, width) {
 						t.Errorf("%s, %s: %q has no text in lanes of %v em", s.ID, preset, n.text, width)

@@ -88,7 +88,7 @@ func (r *Run) nameEvents(declared map[int]engine.KeyEvent) {
 }
 
 func (r *Run) beginsOrEndsFault(e *engine.EventInfo) bool {
-	return e.Sign == engine.Fault || r.forecast != nil && slices.Contains([]string{"restart", "heal", "unpause"}, e.Action)
+	return e.Sign == engine.Fault || r.extended != nil && slices.Contains([]string{"restart", "heal", "unpause"}, e.Action)
 }
 
 // addOrCount appends an event, or counts it as a repetition of the previous event. It is a repetition only if both
@@ -109,7 +109,7 @@ func (r *Run) addOrCount(e Event) {
 // turningPoints returns the events that have a look, by step. A failure outranks all other looks.
 func (r *Run) turningPoints(declared map[int]engine.KeyEvent) map[int]Event {
 	turns := map[int]Event{}
-	if r.forecast == nil {
+	if r.extended == nil {
 		for _, n := range r.Violations {
 			v, _ := r.newViolation(n)
 			if declared[n].NamesFailure {
@@ -122,7 +122,7 @@ func (r *Run) turningPoints(declared map[int]engine.KeyEvent) map[int]Event {
 	if n := r.causeStep(declared); n > 0 {
 		turns[n] = Event{Name: cmp.Or(declared[n].Name, r.briefName(n)), look: cause, note: "It leaves a defect that can lead to a failure."}
 	}
-	for _, flag := range r.forecast.Flags() {
+	for _, flag := range r.extended.Flags() {
 		if flag.Kind == analysis.FlagFailure {
 			turns[flag.Step] = r.failureEvent(flag, declared[flag.Step])
 			continue
@@ -137,7 +137,7 @@ func (r *Run) turningPoints(declared map[int]engine.KeyEvent) map[int]Event {
 				Name:     cmp.Or(name, r.versionNoun()+" takes effect"),
 				look:     effect,
 				note:     flag.Note,
-				isFutile: r.forecast.Marks.Failure >= 0,
+				isFutile: r.extended.Marks.Failure >= 0,
 			}
 		case analysis.FlagHealed:
 			turns[flag.Step] = Event{Name: cmp.Or(name, "Recovered"), look: recovered, note: flag.Note}
@@ -151,7 +151,7 @@ func (r *Run) turningPoints(declared map[int]engine.KeyEvent) map[int]Event {
 // causeStep returns the step that planted the defect behind the first failure, or -1. In a run
 // without a failure, it is the step at which a latent defect begins.
 func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
-	f := r.forecast
+	f := r.extended
 	if f.Marks.Failure < 0 {
 		return f.Marks.Dormant
 	}
@@ -161,7 +161,7 @@ func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
 	}
 	// The cause that a model declares explains the report's bug. If a safeguard fails, an alternative fix is to
 	// blame, so the declared cause does not apply.
-	_, breaksSafeguard := r.newViolationWhere(f.Marks.Failure, func(property string) bool {
+	_, violatesSafeguard := r.newViolationWhere(f.Marks.Failure, func(property string) bool {
 		return slices.ContainsFunc(f.Setup.Scenario().Safeguards, func(s engine.Safeguard) bool { return s.Rule == property })
 	})
 	first := -1
@@ -170,7 +170,7 @@ func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
 		if v, ok := r.newViolationWhere(n, lastsUntilFailure); ok && !seen[v.Property] {
 			first = n
 			seen[v.Property] = true
-		} else if declared[n].IsCause && first < 0 && !breaksSafeguard {
+		} else if declared[n].IsCause && first < 0 && !violatesSafeguard {
 			return n
 		}
 	}
@@ -181,7 +181,7 @@ func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
 // the run's last event, so it stands on the lane of the component that is stuck.
 func (r *Run) failureEvent(flag analysis.Flag, key engine.KeyEvent) Event {
 	e := Event{Name: sentences.Capitalize(flag.Label), look: failure, note: flag.Note}
-	v, _ := r.newViolationWhere(flag.Step, func(property string) bool { return !r.forecast.IsCause(property) })
+	v, _ := r.newViolationWhere(flag.Step, func(property string) bool { return !r.extended.IsCause(property) })
 	switch both := key.Name + ": " + flag.Label; {
 	case v.Kind == engine.KindEventually || flag.Step == 0:
 		for _, c := range r.scenario.Components {
@@ -202,8 +202,8 @@ func (r *Run) failureEvent(flag analysis.Flag, key engine.KeyEvent) Event {
 
 // versionNoun returns "Patch", or "Version" if a component runs neither the patch nor the unpatched code.
 func (r *Run) versionNoun() string {
-	setup := r.forecast.Setup
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	setup := r.extended.Setup
+	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	patched, ok := compare.WithRole(setup, engine.SetupPatched)
 	if !ok || slices.ContainsFunc(setup.Against(unpatched), func(a engine.Assignment) bool { return !patched.Is(a.Key, a.Choice) }) {
 		return "Version"

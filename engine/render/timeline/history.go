@@ -84,7 +84,7 @@ func (r *Run) History(key string) *History {
 
 // isDismissed reports whether the comparison behind the diagram's signs finds no difference in a value.
 func (r *Run) isDismissed(step int, key string) bool {
-	return r.forecast != nil && r.forecast.Replicas().At(step).Dismisses(key)
+	return r.extended != nil && r.extended.Replicas().At(step).Dismisses(key)
 }
 
 // omitWaves keeps at most maxWaves waves, in their order. It groups the waves by their sequence of values and
@@ -124,7 +124,7 @@ func (h *History) OmittedLanes() int { return h.omitted }
 
 // declaredScene returns the scene that a model declares for a step. It is empty for a file.
 func (r *Run) declaredScene(step int) (declared scene.Scene) {
-	if r.forecast != nil {
+	if r.extended != nil {
 		declared, _ = r.trace.Scene(step)
 	}
 	return declared
@@ -133,7 +133,7 @@ func (r *Run) declaredScene(step int) (declared scene.Scene) {
 // cellText returns the value of the cell with the given full key, in the diagram's words. For an opened file it
 // uses the canonical value, because the changes of a step have only that form.
 func (r *Run) cellText(drawn scenes, key string, c engine.Cell) string {
-	if r.forecast == nil {
+	if r.extended == nil {
 		c.Says = ""
 	}
 	return shorten(drawn.text(key, c.Said()), maxValueLength)
@@ -141,7 +141,7 @@ func (r *Run) cellText(drawn scenes, key string, c engine.Cell) string {
 
 // visitCells calls visit for at least those cells of index that step n has changed.
 func (r *Run) visitCells(n int, index map[string]int, visit func(wave int, c engine.Cell)) {
-	if n > 0 && r.forecast == nil { // the whole view of a file may be huge
+	if n > 0 && r.extended == nil { // the whole view of a file may be huge
 		for _, change := range r.trace.Changes(n) {
 			if i, ok := index[change.Key]; ok {
 				visit(i, engine.Cell{Value: change.After})

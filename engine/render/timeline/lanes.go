@@ -96,7 +96,7 @@ func (l *layout) addLanes(r *Run, isSecond bool) {
 // named events, and the last step of a reader's own run. If the model names no key events, every other step that
 // happens is included.
 func (l *layout) unnamedEvents(r *Run, named []Event, from int) (all []Event) {
-	if r.forecast == nil {
+	if r.extended == nil {
 		return nil
 	}
 	hasDot := map[int]bool{}
@@ -117,7 +117,7 @@ func (l *layout) unnamedEvents(r *Run, named []Event, from int) (all []Event) {
 		}
 	}
 	if l.IsOwn {
-		add(r.forecast.Own)
+		add(r.extended.Own)
 	}
 	for step := 1; step <= r.trace.Len() && !r.HasRoutine; step++ {
 		if r.trace.Steps[step].Happened() {

@@ -15,7 +15,7 @@ func (l *layout) messagePath(r *row, step int) (path []byte) {
 	if l.history != nil || r.run != l.Tracks[0].Run {
 		return nil // only the event lanes of the first run have arrows
 	}
-	if r.run.forecast == nil || step < 1 || step > r.run.trace.Len() {
+	if r.run.extended == nil || step < 1 || step > r.run.trace.Len() {
 		return nil
 	}
 	if slices.ContainsFunc(r.run.Events, func(e Event) bool { return e.Step == step }) {

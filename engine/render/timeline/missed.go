@@ -21,7 +21,7 @@ func findMissed(f *analysis.ExtendedRun) map[int]Event {
 	if chosen == nil {
 		return nil
 	}
-	setup, ok := compare.WithRole(f.Setup, engine.SetupShipped)
+	setup, ok := compare.WithRole(f.Setup, engine.SetupUnpatched)
 	if !ok || setup == f.Setup {
 		return nil
 	}

@@ -28,7 +28,7 @@ type Run struct {
 
 	scenario *engine.Scenario
 	trace    engine.Trace
-	forecast *analysis.ExtendedRun // nil for an opened file
+	extended *analysis.ExtendedRun // nil for an opened file
 	fileBand *band.Band
 	missed   map[int]Event // see findMissed
 
@@ -52,9 +52,9 @@ func extendSpans(spans []span, n int) []span {
 	return append(spans, span{n, n})
 }
 
-// OfForecast returns the timeline of a model's run, including its tail.
-func OfForecast(f *analysis.ExtendedRun) *Run {
-	r := &Run{scenario: f.Setup.Scenario(), trace: f.Trace, forecast: f, missed: findMissed(f)}
+// OfExtendedRun returns the timeline of a model's run, including its tail.
+func OfExtendedRun(f *analysis.ExtendedRun) *Run {
+	r := &Run{scenario: f.Setup.Scenario(), trace: f.Trace, extended: f, missed: findMissed(f)}
 	r.scanSteps()
 	for n := 1; n < f.Trace.Len() && n != f.Marks.Unfit; n++ {
 		_, isMissed := r.missed[n]
@@ -79,10 +79,10 @@ func OfTrace(s *engine.Scenario, t engine.Trace) *Run {
 
 // Band returns the outcome of each step up to the given step. For an opened file, the band always has all steps.
 func (r *Run) Band(last int) *band.Band {
-	if r.forecast == nil {
+	if r.extended == nil {
 		return r.fileBand
 	}
-	return band.OfOutcomes(r.forecast, last).WithoutNames(r.omitted)
+	return band.OfOutcomes(r.extended, last).WithoutNames(r.omitted)
 }
 
 // WithLanes returns a copy of r that has only the lanes and key events of the given components.
@@ -129,17 +129,17 @@ func (r *Run) scanSteps() {
 	if r.scenario.MayLackViolation() {
 		declared[t.Len()] = engine.KeyEvent{Name: "The file is cut"}
 	}
-	r.HasRoutine = len(declared) > 0 && r.forecast != nil
+	r.HasRoutine = len(declared) > 0 && r.extended != nil
 	r.nameEvents(declared)
 	r.chooseLanes()
 }
 
 // blames reports whether the violation that begins at a step is drawn as the failure of that step.
 func (r *Run) blames(step int) bool {
-	if r.forecast == nil {
+	if r.extended == nil {
 		return !r.scenario.MayLackViolation()
 	}
-	return r.forecast.At(step) == analysis.Failed
+	return r.extended.At(step) == analysis.Failed
 }
 
 // newViolation returns a promised property that step n violates and the step before did not.
@@ -154,8 +154,8 @@ func (r *Run) newViolationWhere(n int, accepts func(property string) bool) (engi
 		if !v.Defect() {
 			continue
 		}
-		wasBroken := n > 0 && r.trace.Steps[n-1].Verdicts[i].Outcome == engine.Broken
-		if !wasBroken && accepts(v.Property) {
+		wasViolated := n > 0 && r.trace.Steps[n-1].Verdicts[i].Outcome == engine.Broken
+		if !wasViolated && accepts(v.Property) {
 			return *v, true
 		}
 	}

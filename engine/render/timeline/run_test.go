@@ -28,7 +28,7 @@ func runAt(t *testing.T, link string) *Run {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return OfForecast(analysis.Extend(nil, at.Setup, at.Schedule))
+	return OfExtendedRun(analysis.Extend(nil, at.Setup, at.Schedule))
 }
 
 // eachRandomRun tests seeded runs of every report, with faults and mixed versions.
@@ -39,7 +39,7 @@ func eachRandomRun(t *testing.T, runs int, test func(t *testing.T, link string, 
 			random := rand.New(rand.NewPCG(7, 0))
 			for range runs {
 				at := enginetest.RandomRun(s, random)
-				test(t, at.String(), OfForecast(analysis.Extend(nil, at.Setup, at.Schedule)))
+				test(t, at.String(), OfExtendedRun(analysis.Extend(nil, at.Setup, at.Schedule)))
 			}
 		})
 	}

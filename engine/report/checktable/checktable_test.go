@@ -104,6 +104,6 @@ func TestNodesThatNeedThePatch(t *testing.T) {
 func TestMixedFailureMustBeNew(t *testing.T) {
 	table := tableOf("hdds-17458")
 	if f, ok := table.MixedFailure(table.Patch(), results.FindInTable); ok {
-		t.Errorf("the partial upgrade is blamed for %s", f.Rule)
+		t.Errorf("the partial upgrade is blamed for %s", f.Property)
 	}
 }

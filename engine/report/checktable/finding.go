@@ -14,7 +14,7 @@ import (
 // A Finding is a property that a search has found violated.
 type Finding struct {
 	Excuse
-	Rule     string
+	Property string
 	Risk     string // a clause on what can happen
 	Settings string // the name of the case's settings; empty for the default settings
 	IsLatent bool   // the property is about a cause, and not about a failure
@@ -27,7 +27,7 @@ type Finding struct {
 // An Excuse says why a counterexample does not count as a failure of its version. The zero value means that there is
 // no excuse.
 type Excuse struct {
-	Budget         string // the bound of the model that the run reaches
+	Bound          string // the bound of the model that the run reaches
 	Awaited        string // what the run only waits for: "om2 to resume"
 	IsOtherProblem bool   // it shows another bug
 }
@@ -38,27 +38,27 @@ func (f Finding) IsFailure() bool { return f.Excuse == Excuse{} && !f.IsLatent }
 // isLike reports whether other, a finding against the patch, covers f. It must be about the same property, and at
 // least as serious: a doubt about the patch does not excuse a failure of another version.
 func (f Finding) isLike(other Finding) bool {
-	return f.Rule == other.Rule && (other.IsFailure() || !f.IsFailure())
+	return f.Property == other.Property && (other.IsFailure() || !f.IsFailure())
 }
 
 // findings returns the violations of a search, the most serious first.
 func (t *Table) findings(setup engine.Setup, settings string, r explore.Result) (all []Finding) {
 	s := setup.Scenario()
-	var rules []engine.RuleEnding
+	var properties []engine.RuleEnding
 	if s.Ending != nil && slices.ContainsFunc(r.Answers, explore.Answer.Failed) {
-		rules = s.Ending(setup).Rules
+		properties = s.Ending(setup).Rules
 	}
 	for _, a := range r.Answers {
 		if !a.Failed() {
 			continue
 		}
-		f := Finding{Rule: a.Name, Risk: "“" + a.Title + "” is violated", Settings: settings, rank: len(rules)}
-		if i := slices.IndexFunc(rules, func(rule engine.RuleEnding) bool { return rule.Name == a.Name }); i >= 0 {
+		f := Finding{Property: a.Name, Risk: "“" + a.Title + "” is violated", Settings: settings, rank: len(properties)}
+		if i := slices.IndexFunc(properties, func(property engine.RuleEnding) bool { return property.Name == a.Name }); i >= 0 {
 			f.rank = i
-			f.IsLatent = rules[i].IsCause
-			f.Risk = cmp.Or(rules[i].Risk, f.Risk)
+			f.IsLatent = properties[i].IsCause
+			f.Risk = cmp.Or(properties[i].Risk, f.Risk)
 		}
-		if f.IsLatent && a.Unpromised { // this version prevents the failure in another way, or has it too
+		if f.IsLatent && a.Optional { // this version prevents the failure in another way, or has it too
 			continue
 		}
 		if a.Found() {
@@ -80,8 +80,8 @@ type excuseCache struct {
 }
 
 type counterexample struct {
-	setup        engine.Setup
-	rule, events string
+	setup            engine.Setup
+	property, events string
 }
 
 const maxExcuses = 2_000
@@ -114,7 +114,7 @@ func findExcuse(source analysis.Source, setup engine.Setup, a explore.Answer) (e
 	}
 	if usedUp := explore.UsedUp(setup); usedUp != nil && isLiveness && !isKnownLimitation(setup, a.Name) {
 		trace := source.Replay(setup, a.Schedule)
-		e.Budget = usedUp(trace.Steps[trace.Len()].State)
+		e.Bound = usedUp(trace.Steps[trace.Len()].State)
 	}
 	return e
 }

@@ -84,9 +84,9 @@ func (t *Table) IsEnough(u rollout.Upgrade, nodes []string, others []engine.Setu
 // MixedFailure returns a failure that only a partial upgrade has: in the same settings, complete searches show that
 // its property holds before the upgrade and after it.
 func (t *Table) MixedFailure(u rollout.Upgrade, found Found) (Finding, bool) {
-	holds := func(setup engine.Setup, rule string) bool {
+	holds := func(setup engine.Setup, property string) bool {
 		r, isSearched := found(setup)
-		a, _ := r.Answer(rule)
+		a, _ := r.Answer(property)
 		return isSearched && r.Complete && !a.Failed()
 	}
 	for _, row := range u.Partial() {
@@ -96,7 +96,7 @@ func (t *Table) MixedFailure(u rollout.Upgrade, found Found) (Finding, bool) {
 			}
 			r, _ := found(setup)
 			for _, f := range t.findings(setup, t.Cases[i], r) {
-				if f.IsFailure() && holds(u.Sets[0].Setups[i], f.Rule) && holds(u.Complete().Setups[i], f.Rule) {
+				if f.IsFailure() && holds(u.Sets[0].Setups[i], f.Property) && holds(u.Complete().Setups[i], f.Property) {
 					return f, true
 				}
 			}
@@ -123,7 +123,7 @@ func findDivergence(u rollout.Upgrade) (none address.Address) {
 	if err != nil {
 		return none
 	}
-	base, _ := compare.WithRole(setup, engine.SetupShipped)
+	base, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	for _, row := range []rollout.Row{u.Sets[0], u.Complete()} {
 		if end, hasDiverged := runToRest(row, base, events); hasDiverged || end.Scenario == nil {
 			return none

@@ -36,7 +36,7 @@ type Row struct {
 	Claim   engine.Claim
 	Shown   Shown
 	Seen    Sight // the answer in the claim's own run; zero for a context claim without a run
-	Counter Sight // the answer in the control run; zero for a context claim
+	Control Sight // the answer in the control run; zero for a context claim
 	Met     bool  // false for context
 	// Err says why there is no answer. A caller sets it if it keeps the row despite an error.
 	Err error
@@ -44,7 +44,7 @@ type Row struct {
 
 // Differs reports whether the claim's control run gives another answer than the expected one. That shows that the
 // claim's test can fail.
-func (r Row) Differs() bool { return r.Counter.Got != r.Claim.Expected }
+func (r Row) Differs() bool { return r.Control.Got != r.Claim.Expected }
 
 // Sight holds the answer to a claim's question, and the state in which it was found.
 type Sight struct {
@@ -80,8 +80,8 @@ func Execute(ctx context.Context, s *engine.Scenario, c engine.Claim, search Sea
 			return r, fmt.Errorf("claim %s: %w", c.ID, err)
 		}
 	}
-	if c.Counter != "" {
-		r.Counter, err = answerAfterRun(ctx, s, c.Counter, c.Ask, search)
+	if c.Control != "" {
+		r.Control, err = answerAfterRun(ctx, s, c.Control, c.Ask, search)
 		if err != nil {
 			return r, fmt.Errorf("claim %s: %w", c.ID, err)
 		}
@@ -108,7 +108,7 @@ func answerAfterRun(ctx context.Context, s *engine.Scenario, run, ask string, se
 }
 
 // addressOfScene returns the address of a scene.
-func addressOfScene(s *engine.Scenario, scene engine.Scene) address.Address {
+func addressOfScene(s *engine.Scenario, scene engine.StoryPosition) address.Address {
 	at := address.Of(s, scene.Setup, scene.Schedule)
 	at.Preset = scene.Preset
 	return at.At(scene.Step)

@@ -29,7 +29,7 @@ func TestExecute(t *testing.T) {
 				Run:      "preset report at 15",
 				Ask:      "differ answer/4",
 				Expected: "answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT",
-				Counter:  "preset patched",
+				Control:  "preset patched",
 			},
 			shown: claims.ByPreset,
 			met:   true,
@@ -41,14 +41,14 @@ func TestExecute(t *testing.T) {
 				Run:      "preset report at 14",
 				Ask:      "can a2; run a2; show om2/applied",
 				Expected: "?",
-				Counter:  "preset patched",
+				Control:  "preset patched",
 			},
 			shown: claims.ByPreset,
 			seen:  "a2 can happen: om2 applies entry 4: DeleteBucket b; om2/applied = 4",
 			link:  "/s/hdds-17458?k=15&p=report",
 		},
 		{
-			claim: engine.Claim{Run: "setup cache-over-db", Ask: "search no-termination progress", Counter: "setup wait"},
+			claim: engine.Claim{Run: "setup cache-over-db", Ask: "search no-termination progress", Control: "setup wait"},
 			shown: claims.BySearch,
 			seen:  "no-termination violated at step 6; progress holds; 5,476 states, all of them",
 			link:  "/s/hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.s1.f1&k=0",
@@ -68,7 +68,7 @@ func TestExecute(t *testing.T) {
 			claim: engine.Claim{
 				Run:     "setup patched",
 				Ask:     "search agreement; setup shipped; search agreement; setup patched-om1; search agreement",
-				Counter: "setup wait",
+				Control: "setup wait",
 			},
 			shown: claims.BySearch,
 			seen:  "agreement holds; 7,396 states, all of them; agreement violated at step 15; 5,476 states, all of them; agreement violated at step 14; 6,364 states, all of them",
@@ -144,7 +144,7 @@ func TestExecuteFails(t *testing.T) {
 	s := enginetest.Failing(enginetest.EffectFails)
 	const want = "claim 1-01: this model failed: hdds-1, the effect of a1 after the events a1.a2: " + enginetest.Boom
 	for _, ask := range []string{"run a1", "search together"} {
-		c := engine.Claim{ID: "1-01", Label: engine.LabelRun, Run: "setup shipped; run a1.a2", Ask: ask, Expected: "x", Counter: "setup shipped"}
+		c := engine.Claim{ID: "1-01", Label: engine.LabelRun, Run: "setup shipped; run a1.a2", Ask: ask, Expected: "x", Control: "setup shipped"}
 		r, err := claims.Execute(t.Context(), s, c, claims.Once())
 		var f *engine.Panic
 		if !errors.As(err, &f) || err.Error() != want || r.Met {

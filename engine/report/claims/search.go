@@ -52,7 +52,7 @@ func searchProperties(ctx context.Context, u engine.Setup, properties []string, 
 	case r.Ended == explore.Cancelled:
 		return Sight{}, fmt.Errorf("the search of %s was cancelled", u.Words())
 	case r.Ended != explore.Exhausted:
-		return Sight{}, fmt.Errorf("the search of %s was stopped by its limit on %s", u.Words(), r.Bound)
+		return Sight{}, fmt.Errorf("the search of %s was stopped by its limit on %s", u.Words(), r.Limit)
 	}
 	if len(properties) == 0 {
 		for _, a := range r.Answers {

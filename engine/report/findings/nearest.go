@@ -14,11 +14,11 @@ import (
 // that shows the finding. rule is the property that the run violates unpatched. What the report's main runs have too
 // does not count, so the result is "" until a reader chooses a setting that belongs to a finding. The warning has the
 // form of [Warning].
-func Nearest(setup engine.Setup, rule string) (warning, preset string) {
+func Nearest(setup engine.Setup, property string) (warning, preset string) {
 	usual := usualChoices(setup.Scenario())
 	var best kinship
 	for _, f := range Of(setup.Scenario()) {
-		if k := f.kinshipWith(setup, rule, usual); k.isCloserThan(best) {
+		if k := f.kinshipWith(setup, property, usual); k.isCloserThan(best) {
 			best = k
 			warning = cmp.Or(f.warnOfOption(setup), f.warn(f.shortestClause()))
 			preset = f.preset
@@ -73,15 +73,15 @@ func (k kinship) isCloserThan(other kinship) bool {
 	return k.differing < other.differing
 }
 
-func (f Finding) kinshipWith(setup engine.Setup, rule string, usual []engine.Assignment) (k kinship) {
+func (f Finding) kinshipWith(setup engine.Setup, property string, usual []engine.Assignment) (k kinship) {
 	s := setup.Scenario()
 	theirs, _, err := s.Preset(f.preset)
 	if f.preset == "" || err != nil || f.kind == fix.OtherBug {
 		return k
 	}
 	report, _ := s.ReportPreset()
-	violatesRule := func(p engine.Preset) bool { return p.Name == f.preset && p.Headline == rule }
-	if rule != report.Headline && slices.ContainsFunc(s.Presets, violatesRule) {
+	violatesProperty := func(p engine.Preset) bool { return p.Name == f.preset && p.Headline == property }
+	if property != report.Headline && slices.ContainsFunc(s.Presets, violatesProperty) {
 		k.shared++
 	}
 	for _, sw := range s.Settings {

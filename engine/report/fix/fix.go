@@ -23,17 +23,17 @@ type Found func(engine.Setup) (r explore.Result, ok bool)
 
 // Case is the part of a judgement that needs no search.
 type Case struct {
-	rule, title      string // the property by which the patch is judged
-	shipped, patched engine.Setup
-	hasPatch, merged bool
-	proofs           []Proof
-	limits           []limitPreset
-	stated           stated
+	property, title    string // the property by which the patch is judged
+	unpatched, patched engine.Setup
+	hasPatch, merged   bool
+	proofs             []Proof
+	limits             []limitPreset
+	stated             stated
 }
 
 // Judgement is the answer for one report.
 type Judgement struct {
-	Rule     string // the property by which the patch is judged; empty if the report names none
+	Property string // the property by which the patch is judged; empty if the report names none
 	Title    string // of the rule
 	Bug      Answer // whether the shipped version breaks the rule
 	Steps    int    // length of the shortest run that does
@@ -55,10 +55,10 @@ type Judgement struct {
 // New replays the presets that show the bug of a scenario and the limits of its patch. It panics
 // if the model does.
 func New(s *engine.Scenario) *Case {
-	c := &Case{rule: s.FixRule, merged: s.Standing.Fixed || s.Standing.Later != "", stated: readStated(s)}
-	c.shipped = s.Default() // a draft may declare no setups
-	if shipped, ok := s.Shipped(); ok {
-		c.shipped = shipped
+	c := &Case{property: s.FixRule, merged: s.Standing.Fixed || s.Standing.Later != "", stated: readStated(s)}
+	c.unpatched = s.Default() // a draft may declare no setups
+	if unpatched, ok := s.Unpatched(); ok {
+		c.unpatched = unpatched
 	}
 	c.patched, c.hasPatch = s.Patched()
 	for _, p := range s.Presets {
@@ -70,8 +70,8 @@ func New(s *engine.Scenario) *Case {
 			panic(err) // a scenario that is ready has read it
 		}
 		if p.IsReport() {
-			c.rule = cmp.Or(c.rule, p.Headline)
-			c.title = ruleTitle(setup, c.rule)
+			c.property = cmp.Or(c.property, p.Headline)
+			c.title = propertyTitle(setup, c.property)
 		} else {
 			c.limits = append(c.limits, newLimit(p, KindOfPreset(s.Answer, p.Name), setup, events))
 		}
@@ -82,11 +82,11 @@ func New(s *engine.Scenario) *Case {
 	return c
 }
 
-// ruleTitle returns the title of a rule, or "" if the setup does not have it.
-func ruleTitle(setup engine.Setup, rule string) string {
+// propertyTitle returns the title of a rule, or "" if the setup does not have it.
+func propertyTitle(setup engine.Setup, property string) string {
 	m := setup.Machine()
 	for _, v := range m.Check(m.Start()) {
-		if v.Property == rule {
+		if v.Property == property {
 			return v.Title
 		}
 	}
@@ -98,10 +98,10 @@ func ruleTitle(setup engine.Setup, rule string) string {
 // It does not matter whether a property is promised. If the patched version violates a property that nobody
 // promised, that is still a failure. The patch then counts as not fixing the bug, or as having a known limitation.
 func (c *Case) Judge(found Found) Judgement {
-	j := Judgement{Rule: c.rule, Title: c.title, HasPatch: c.hasPatch, Merged: c.merged, stated: c.stated}
-	if r, ok := found(c.shipped); ok {
-		if a, ok := r.Answer(c.rule); ok {
-			j.Bug = isBroken(a)
+	j := Judgement{Property: c.property, Title: c.title, HasPatch: c.hasPatch, Merged: c.merged, stated: c.stated}
+	if r, ok := found(c.unpatched); ok {
+		if a, ok := r.Answer(c.property); ok {
+			j.Bug = isViolated(a)
 			j.Steps = len(a.Schedule)
 		}
 	}
@@ -133,20 +133,20 @@ func (c *Case) Judge(found Found) Judgement {
 // judged do not count. A reachable-property that the patch makes unreachable is a regression, unless it is known
 // to be unreachable without the patch too.
 func (c *Case) isRegression(a explore.Answer, found Found) bool {
-	if !a.Failed() || a.Unpromised || c.isProofRule(a.Name) {
+	if !a.Failed() || a.Optional || c.isProofProperty(a.Name) {
 		return false
 	}
-	asShipped := canBreak(found, withoutPatch(c.patched), a.Name)
-	return asShipped == No || asShipped == Unknown && a.Kind == engine.KindReachable
+	unpatched := canBreak(found, withoutPatch(c.patched), a.Name)
+	return unpatched == No || unpatched == Unknown && a.Kind == engine.KindReachable
 }
 
-// isProofRule reports whether a rule is one of those by which the patched setup is judged.
-func (c *Case) isProofRule(rule string) bool {
-	return slices.ContainsFunc(c.proofs, func(p Proof) bool { return p.Rule == rule && p.Setup == c.patched })
+// isProofProperty reports whether a rule is one of those by which the patched setup is judged.
+func (c *Case) isProofProperty(property string) bool {
+	return slices.ContainsFunc(c.proofs, func(p Proof) bool { return p.Property == property && p.Setup == c.patched })
 }
 
-// isBroken reports whether a search has shown that a rule can break.
-func isBroken(a explore.Answer) Answer {
+// isViolated reports whether a search has shown that a rule can break.
+func isViolated(a explore.Answer) Answer {
 	switch {
 	case a.Failed():
 		return Yes
@@ -157,10 +157,10 @@ func isBroken(a explore.Answer) Answer {
 }
 
 // canBreak reports whether the search of a setup has shown that a rule can break.
-func canBreak(found Found, setup engine.Setup, rule string) Answer {
+func canBreak(found Found, setup engine.Setup, property string) Answer {
 	r, searched := found(setup)
-	if a, ok := r.Answer(rule); searched && ok {
-		return isBroken(a)
+	if a, ok := r.Answer(property); searched && ok {
+		return isViolated(a)
 	}
 	return Unknown
 }

@@ -42,25 +42,25 @@ func TestReports(t *testing.T) {
 		added        = ": new with the patch, in the report"
 	)
 	for id, want := range map[string]struct {
-		tone                fix.Tone
-		ending, rule, scope string
-		limits              []string
+		tone                    fix.Tone
+		ending, property, scope string
+		limits                  []string
 	}{
 		"hdds-17458": {
-			tone:   fix.Warning,
-			ending: "states 1 cost.",
-			rule:   "agreement",
-			scope:  "every flush finishes",
+			tone:     fix.Warning,
+			ending:   "states 1 cost.",
+			property: "agreement",
+			scope:    "every flush finishes",
 			limits: []string{
 				"limit: a cost of the patch, which violates no property, in the report",
 				"limit-paused: new with the patch, this model's finding",
 			},
 		},
 		"hdds-17579": {
-			tone:   fix.Warning,
-			ending: "states 4 limits and 1 cost.",
-			rule:   "fresh-default",
-			scope:  "default reads only",
+			tone:     fix.Warning,
+			ending:   "states 4 limits and 1 cost.",
+			property: "fresh-default",
+			scope:    "default reads only",
 			limits: []string{
 				"surviving-run" + old,
 				"limit" + old,
@@ -72,24 +72,24 @@ func TestReports(t *testing.T) {
 			},
 		},
 		"hdds-16832": {
-			tone:   fix.Good,
-			ending: "checkpoint installs.", // another bug remains, so it does not deny a gap
-			rule:   "catch-up",
-			scope:  "Ratis 3.2.1 without its bug RATIS-2487",
-			limits: []string{"limit-waiting" + oldOurs, "limit-already" + oldOurs},
+			tone:     fix.Good,
+			ending:   "checkpoint installs.", // another bug remains, so it does not deny a gap
+			property: "catch-up",
+			scope:    "Ratis 3.2.1 without its bug RATIS-2487",
+			limits:   []string{"limit-waiting" + oldOurs, "limit-already" + oldOurs},
 		},
 		"hdds-16804": {
-			tone:   fix.Good,
-			ending: "states 1 limit.",
-			rule:   "no-lost-command",
-			scope:  "reconcile commands only, 1 thread, no deadlines",
-			limits: []string{"limit" + old},
+			tone:     fix.Good,
+			ending:   "states 1 limit.",
+			property: "no-lost-command",
+			scope:    "reconcile commands only, 1 thread, no deadlines",
+			limits:   []string{"limit" + old},
 		},
 		"hdds-16810": {
-			tone:   fix.Warning,
-			ending: "states 3 limits.",
-			rule:   "bcsid-held",
-			scope:  "no failed call",
+			tone:     fix.Warning,
+			ending:   "states 3 limits.",
+			property: "bcsid-held",
+			scope:    "no failed call",
 			limits: []string{
 				"mixed" + old,
 				"limit-order: worse with the patch, in the report",
@@ -100,18 +100,18 @@ func TestReports(t *testing.T) {
 			},
 		},
 		"hdds-13086": {
-			tone:   fix.Warning,
-			ending: "may not be asked.",
-			rule:   "one-at-a-time",
-			scope:  "two threads",
-			limits: []string{"limit: violated before too, in another run, this model's finding"},
+			tone:     fix.Warning,
+			ending:   "may not be asked.",
+			property: "one-at-a-time",
+			scope:    "two threads",
+			limits:   []string{"limit: violated before too, in another run, this model's finding"},
 		},
 		"hdds-16092": {
-			tone:   fix.Good,
-			ending: "No new gap found.",
-			rule:   "no-termination",
-			scope:  "no crash",
-			limits: []string{"limit" + oldOurs},
+			tone:     fix.Good,
+			ending:   "No new gap found.",
+			property: "no-termination",
+			scope:    "no crash",
+			limits:   []string{"limit" + oldOurs},
 		},
 	} {
 		s := engine.Find(scenarios.All(), id)
@@ -123,8 +123,8 @@ func TestReports(t *testing.T) {
 		if j.Unsure > 0 {
 			t.Errorf("%s: Unsure = %d, want 0", id, j.Unsure)
 		}
-		if j.Rule != want.rule {
-			t.Errorf("%s: Rule = %q, want %q", id, j.Rule, want.rule)
+		if j.Property != want.property {
+			t.Errorf("%s: Rule = %q, want %q", id, j.Property, want.property)
 		}
 		if !strings.HasSuffix(answer.Says, want.ending) {
 			t.Errorf("%s: the verdict is %q, want it to end in %q", id, answer.Says, want.ending)
@@ -214,34 +214,34 @@ func TestNothingIsGoodBeforeASearch(t *testing.T) {
 // property becomes a known limitation, even if no preset shows it.
 func TestPatchThatFails(t *testing.T) {
 	c := fix.New(engine.Find(scenarios.All(), "hdds-17458"))
-	const holds, broken, unknown = engine.Holds, engine.Broken, engine.Unknown
+	const holds, violated, unknown = engine.Holds, engine.Broken, engine.Unknown
 	for _, test := range []struct {
-		rule, safeguard, other engine.Outcome
-		fixed                  fix.Answer
-		limits                 int
-		because                string
+		property, safeguard, other engine.Outcome
+		fixed                      fix.Answer
+		limits                     int
+		because                    string
 	}{
-		{rule: broken, safeguard: holds, other: holds, fixed: fix.No, limits: 2, because: "The replicas agree"},
+		{property: violated, safeguard: holds, other: holds, fixed: fix.No, limits: 2, because: "The replicas agree"},
 		{
-			rule:      holds,
+			property:  holds,
 			safeguard: holds,
 			other:     holds,
 			fixed:     fix.Yes,
 			limits:    2,
 			because:   "“The replicas agree” and “No OM terminates” hold in all 7 states.",
 		},
-		{rule: holds, safeguard: broken, other: holds, fixed: fix.No, limits: 2, because: "No OM terminates"},
-		{rule: holds, safeguard: unknown, other: holds, fixed: fix.Unknown, limits: 2, because: "No OM terminates"},
-		{rule: holds, safeguard: holds, other: broken, fixed: fix.Yes, limits: 3, because: "hold"},
-		{rule: unknown, safeguard: broken, other: holds, fixed: fix.No, limits: 2, because: "No OM terminates"},
-		{rule: unknown, safeguard: holds, other: holds, fixed: fix.Unknown, limits: 2, because: "No search"},
+		{property: holds, safeguard: violated, other: holds, fixed: fix.No, limits: 2, because: "No OM terminates"},
+		{property: holds, safeguard: unknown, other: holds, fixed: fix.Unknown, limits: 2, because: "No OM terminates"},
+		{property: holds, safeguard: holds, other: violated, fixed: fix.Yes, limits: 3, because: "hold"},
+		{property: unknown, safeguard: violated, other: holds, fixed: fix.No, limits: 2, because: "No OM terminates"},
+		{property: unknown, safeguard: holds, other: holds, fixed: fix.Unknown, limits: 2, because: "No search"},
 	} {
 		j := c.Judge(func(engine.Setup) (explore.Result, bool) {
 			return explore.Result{States: 7, Complete: true, Answers: []explore.Answer{
-				{Name: "agreement", Verdict: test.rule}, {Name: "no-termination", Verdict: test.safeguard}, {Name: "log-function", Verdict: test.other},
+				{Name: "agreement", Verdict: test.property}, {Name: "no-termination", Verdict: test.safeguard}, {Name: "log-function", Verdict: test.other},
 			}}, true
 		})
-		given := fmt.Sprintf("property %v, safeguard %v, other property %v", test.rule, test.safeguard, test.other)
+		given := fmt.Sprintf("property %v, safeguard %v, other property %v", test.property, test.safeguard, test.other)
 		if j.Fixed != test.fixed {
 			t.Errorf("%s: Fixed = %v, want %v (signs: %s)", given, j.Fixed, test.fixed, says(j))
 		}
@@ -285,13 +285,13 @@ func TestProofTellsPatchFromOtherFixes(t *testing.T) {
 	}
 }
 
-// TestFailureIsComparedWithShipped uses schedule B, in which one reconcile is too few for any version.
-func TestFailureIsComparedWithShipped(t *testing.T) {
+// TestFailureIsComparedWithUnpatched uses schedule B, in which one reconcile is too few for any version.
+func TestFailureIsComparedWithUnpatched(t *testing.T) {
 	s := engine.Find(scenarios.All(), "hdds-16810")
 	patched, _ := s.Named("patched")
 	scheduleB, _ := s.Named("cap-b")
 	failures := fix.FailuresElsewhere(patched, stored(s))
-	if i := slices.IndexFunc(failures, func(f fix.Failure) bool { return f.Setup == scheduleB }); i < 0 || failures[i].AlsoShipped != fix.Yes {
+	if i := slices.IndexFunc(failures, func(f fix.Failure) bool { return f.Setup == scheduleB }); i < 0 || failures[i].AlsoUnpatched != fix.Yes {
 		t.Errorf("schedule B is not listed as failing without the patch, too: %+v", failures)
 	}
 }
@@ -311,18 +311,18 @@ func TestNoFixWithoutABug(t *testing.T) {
 // TestPatchThatStopsTheSystem gives the patch results in which one more rule fails.
 func TestPatchThatStopsTheSystem(t *testing.T) {
 	s := engine.Find(scenarios.All(), "hdds-17458")
-	shipped, _ := s.Shipped()
+	unpatched, _ := s.Unpatched()
 	patched, _ := s.Patched()
 	results := stored(s)
 	for _, c := range []struct {
-		rule         string
+		property     string
 		verdict      engine.Outcome
 		failsIn      []engine.Setup
 		isRegression bool
 	}{
 		{"delete-succeeds", engine.NotReached, []engine.Setup{patched}, true},
 		{"progress", engine.Broken, []engine.Setup{patched}, true},
-		{"delete-succeeds", engine.NotReached, []engine.Setup{shipped, patched}, false},
+		{"delete-succeeds", engine.NotReached, []engine.Setup{unpatched, patched}, false},
 		{"log-function", engine.Broken, []engine.Setup{patched}, false}, // it breaks as shipped, too
 	} {
 		var title string
@@ -330,7 +330,7 @@ func TestPatchThatStopsTheSystem(t *testing.T) {
 			r, ok := results(u)
 			if slices.Contains(c.failsIn, u) {
 				r.Answers = slices.Clone(r.Answers)
-				a := &r.Answers[slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Name == c.rule })]
+				a := &r.Answers[slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Name == c.property })]
 				a.Verdict = c.verdict
 				a.Schedule = nil
 				title = a.Title
@@ -340,7 +340,7 @@ func TestPatchThatStopsTheSystem(t *testing.T) {
 		answer, _ := j.Patch()
 		for _, sign := range []fix.Sign{j.Signs()[1], answer} {
 			if strings.Contains(sign.Says, "fixes") == c.isRegression || strings.Contains(sign.Says, title) != c.isRegression {
-				t.Errorf("%s fails in %d setups: got %+v; want it named as a regression: %v", c.rule, len(c.failsIn), sign, c.isRegression)
+				t.Errorf("%s fails in %d setups: got %+v; want it named as a regression: %v", c.property, len(c.failsIn), sign, c.isRegression)
 			}
 		}
 	}

@@ -12,18 +12,18 @@ import (
 
 // Open is a known limit of a patch: harm that remains with it, or that it adds.
 type Open struct {
-	Says     string // a sentence
-	Rule     string // property that breaks
-	Title    string // of the rule
-	Setup    engine.Setup
-	Preset   string          // that shows it; if empty, Schedule does
-	Schedule engine.Schedule // from a search
-	Step     int             // of the preset that shows a [Cost]
-	Shipped  engine.Setup    // the same settings without the patch
-	Origin   Origin
-	Kind     Kind   // that answer.txt gives its preset
-	Ours     bool   // the model found it, and the report does not have it
-	FoundIn  string // where it is described, if not in the report
+	Says      string // a sentence
+	Property  string // property that breaks
+	Title     string // of the rule
+	Setup     engine.Setup
+	Preset    string          // that shows it; if empty, Schedule does
+	Schedule  engine.Schedule // from a search
+	Step      int             // of the preset that shows a [Cost]
+	Unpatched engine.Setup    // the same settings without the patch
+	Origin    Origin
+	Kind      Kind   // that answer.txt gives its preset
+	Ours      bool   // the model found it, and the report does not have it
+	FoundIn   string // where it is described, if not in the report
 }
 
 // Origin says whether a limit exists without the patch, too.
@@ -61,29 +61,29 @@ func (o Open) Source() string {
 // A limitPreset is a preset that is meant to show a known limit of the patch, with the results of
 // its replays.
 type limitPreset struct {
-	preset         engine.Preset
-	kind           Kind
-	setup, shipped engine.Setup
-	title          string // of its rule
-	breaks         Answer // whether its run breaks the rule
-	breaksShipped  Answer // whether the same events do so without the patch
-	isWorse        bool   // with the patch the rule names more cells
+	preset            engine.Preset
+	kind              Kind
+	setup, unpatched  engine.Setup
+	title             string // of its rule
+	violates          Answer // whether its run breaks the rule
+	violatesUnpatched Answer // whether the same events do so without the patch
+	isWorse           bool   // with the patch the rule names more cells
 }
 
 func newLimit(p engine.Preset, kind Kind, setup engine.Setup, events engine.Schedule) limitPreset {
-	shipped := withoutPatch(setup)
-	l := limitPreset{preset: p, kind: kind, setup: setup, shipped: shipped, title: ruleTitle(setup, p.Headline)}
+	unpatched := withoutPatch(setup)
+	l := limitPreset{preset: p, kind: kind, setup: setup, unpatched: unpatched, title: propertyTitle(setup, p.Headline)}
 	var with, without []string
-	l.breaks, with = findViolation(engine.Replay(setup.Machine(), events), p.Headline)
-	l.breaksShipped, without = findViolation(engine.Replay(shipped.Machine(), events), p.Headline)
-	l.isWorse = l.breaksShipped == Yes && len(with) > len(without) &&
+	l.violates, with = findViolation(engine.Replay(setup.Machine(), events), p.Headline)
+	l.violatesUnpatched, without = findViolation(engine.Replay(unpatched.Machine(), events), p.Headline)
+	l.isWorse = l.violatesUnpatched == Yes && len(with) > len(without) &&
 		!slices.ContainsFunc(without, func(cell string) bool { return !slices.Contains(with, cell) })
 	return l
 }
 
 // withoutPatch returns a setup with the same settings and the shipped versions.
 func withoutPatch(setup engine.Setup) engine.Setup {
-	if base := compare.Baseline(setup); base.Relation == compare.Shipped {
+	if base := compare.Baseline(setup); base.Relation == compare.Unpatched {
 		return base.Setup
 	}
 	return setup
@@ -96,16 +96,16 @@ func (l limitPreset) isConfirmed(found Found) Answer {
 	if l.preset.CostAt > 0 {
 		return Yes
 	}
-	if l.breaks != Unknown {
-		return l.breaks
+	if l.violates != Unknown {
+		return l.violates
 	}
 	return canBreak(found, l.setup, l.preset.Headline)
 }
 
 func (l limitPreset) toOpenLimit(found Found) Open {
 	o := Open{
-		Rule: l.preset.Headline, Title: l.title, Setup: l.setup, Preset: l.preset.Name,
-		Step: l.preset.CostAt, Shipped: l.shipped, Kind: l.kind, Ours: l.preset.Tag() != "", FoundIn: l.preset.FoundIn,
+		Property: l.preset.Headline, Title: l.title, Setup: l.setup, Preset: l.preset.Name,
+		Step: l.preset.CostAt, Unpatched: l.unpatched, Kind: l.kind, Ours: l.preset.Tag() != "", FoundIn: l.preset.FoundIn,
 	}
 	if l.preset.Title != "" {
 		o.Says = sentences.Sentence(l.preset.Title)
@@ -116,7 +116,7 @@ func (l limitPreset) toOpenLimit(found Found) Open {
 	case l.isWorse:
 		o.Origin = WorseWithPatch
 	default:
-		o.Origin = classifyLimitOrigin(l.breaksShipped, found, l.shipped, l.preset.Headline)
+		o.Origin = classifyLimitOrigin(l.violatesUnpatched, found, l.unpatched, l.preset.Headline)
 	}
 	return o
 }
@@ -124,11 +124,11 @@ func (l limitPreset) toOpenLimit(found Found) Open {
 // classifyLimitOrigin says whether a known limitation also exists without the patch. sameRun says whether its run
 // violates the property in the unpatched setup. One such run shows that the limitation is old, but only a complete
 // search shows that it is new.
-func classifyLimitOrigin(sameRun Answer, found Found, shipped engine.Setup, rule string) Origin {
+func classifyLimitOrigin(sameRun Answer, found Found, unpatched engine.Setup, property string) Origin {
 	if sameRun == Yes {
 		return AsBefore
 	}
-	return map[Answer]Origin{Yes: ByAnotherRun, No: NewWithPatch}[canBreak(found, shipped, rule)]
+	return map[Answer]Origin{Yes: ByAnotherRun, No: NewWithPatch}[canBreak(found, unpatched, property)]
 }
 
 // undeclaredLimits returns the promised rules that the patched setup itself breaks, unless a
@@ -139,18 +139,18 @@ func (c *Case) undeclaredLimits(r explore.Result, known []Open, found Found) []O
 	}
 	var all []Open
 	for _, a := range r.Answers {
-		if !a.Failed() || a.Unpromised || c.isProofRule(a.Name) {
+		if !a.Failed() || a.Optional || c.isProofProperty(a.Name) {
 			continue
 		}
 		// A state that the patch makes unreachable has no run to show. Judge lists it as a regression instead.
 		if !a.Found() && c.isRegression(a, found) {
 			continue
 		}
-		shipped := withoutPatch(c.patched)
-		sameRun := Breaks(engine.Replay(shipped.Machine(), a.Schedule), a.Name)
+		unpatched := withoutPatch(c.patched)
+		sameRun := Violates(engine.Replay(unpatched.Machine(), a.Schedule), a.Name)
 		all = append(all, Open{
-			Says: "This property is violated: “" + a.Title + "”.", Rule: a.Name, Title: a.Title, Setup: c.patched, Schedule: a.Schedule,
-			Shipped: shipped, Origin: classifyLimitOrigin(sameRun, found, shipped, a.Name), Ours: true,
+			Says: "This property is violated: “" + a.Title + "”.", Property: a.Name, Title: a.Title, Setup: c.patched, Schedule: a.Schedule,
+			Unpatched: unpatched, Origin: classifyLimitOrigin(sameRun, found, unpatched, a.Name), Ours: true,
 		})
 	}
 	return all

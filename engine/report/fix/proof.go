@@ -12,26 +12,26 @@ import (
 
 // Proof holds the result of a search for one of the rules that the patch must keep.
 type Proof struct {
-	Rule, Title string
-	Setup       engine.Setup // that has the patch
-	Settings    string       // in which it differs from the setup "patched": "threads=2"
-	Kept        Answer
-	States      int // that the search has found
+	Property, Title string
+	Setup           engine.Setup // that has the patch
+	Settings        string       // in which it differs from the setup "patched": "threads=2"
+	Kept            Answer
+	States          int // that the search has found
 }
 
 // newProofs returns the rule by which the patch is judged and the safeguards, without results.
 func (c *Case) newProofs(s *engine.Scenario) []Proof {
-	all := []Proof{{Rule: c.rule, Title: c.title, Setup: c.patched}}
+	all := []Proof{{Property: c.property, Title: c.title, Setup: c.patched}}
 	for _, g := range s.Safeguards {
 		setup, declared := s.Named(cmp.Or(g.Setup, string(engine.SetupPatched)))
 		if !declared {
 			panic(fmt.Sprintf("the safeguard %s names the setup %s, which is not declared", g.Rule, g.Setup))
 		}
-		title := ruleTitle(setup, g.Rule)
+		title := propertyTitle(setup, g.Rule)
 		if title == "" {
 			panic(fmt.Sprintf("the safeguard %s is no property of the setup %s", g.Rule, setup.Name()))
 		}
-		all = append(all, Proof{Rule: g.Rule, Title: title, Setup: setup, Settings: Settings(setup, c.patched)})
+		all = append(all, Proof{Property: g.Rule, Title: title, Setup: setup, Settings: Settings(setup, c.patched)})
 	}
 	return all
 }
@@ -44,8 +44,8 @@ func (c *Case) evaluateProofs(found Found) (proofs []Proof, fixed Answer) {
 	for i := range proofs {
 		p := &proofs[i]
 		r, searched := found(p.Setup)
-		if a, ok := r.Answer(p.Rule); searched && ok {
-			p.Kept = negateAnswer(isBroken(a))
+		if a, ok := r.Answer(p.Property); searched && ok {
+			p.Kept = negateAnswer(isViolated(a))
 			p.States = r.States
 		}
 		if p.Kept != Yes && fixed != No {
@@ -72,7 +72,7 @@ func describeProofs(proofs []Proof) string {
 		if len(titles) == 1 {
 			verb = "holds"
 		}
-		all = append(all, fmt.Sprintf("%s%s %s in all %s.", p.settingsPrefix(), QuoteRules(titles), verb, explore.States(p.States)))
+		all = append(all, fmt.Sprintf("%s%s %s in all %s.", p.settingsPrefix(), QuoteProperties(titles), verb, explore.States(p.States)))
 	}
 	return strings.Join(all, " ")
 }
@@ -85,8 +85,8 @@ func (p Proof) settingsPrefix() string {
 	return "With " + p.Settings + ", "
 }
 
-// QuoteRules lists the titles of rules in a sentence: “A”, “B” and “C”.
-func QuoteRules(titles []string) string {
+// QuoteProperties lists the titles of rules in a sentence: “A”, “B” and “C”.
+func QuoteProperties(titles []string) string {
 	if last := len(titles) - 1; last > 0 {
 		return "“" + strings.Join(titles[:last], "”, “") + "” and “" + titles[last] + "”"
 	}

@@ -5,19 +5,19 @@ import (
 	"interleave/engine/analysis"
 )
 
-// Breaks reports whether a run violates a property. For a liveness property, it first continues the run with its
+// Violates reports whether a run violates a property. For a liveness property, it first continues the run with its
 // tail. The answer is No only if that run settles and meets the property. An invariant that holds in this run
 // gives Unknown, because another run may violate it.
-func Breaks(t engine.Trace, rule string) Answer {
-	answer, _ := findViolation(t, rule)
+func Violates(t engine.Trace, property string) Answer {
+	answer, _ := findViolation(t, property)
 	return answer
 }
 
-// findViolation is like [Breaks], and also returns the cells that show the first violation.
-func findViolation(t engine.Trace, rule string) (Answer, []string) {
+// findViolation is like [Violates], and also returns the cells that show the first violation.
+func findViolation(t engine.Trace, property string) (Answer, []string) {
 	answer := Unknown // another run may break a rule that must always hold
 	for _, v := range t.Steps[0].Verdicts {
-		if v.Property == rule && v.Kind == engine.KindEventually {
+		if v.Property == property && v.Kind == engine.KindEventually {
 			if continued, settled := analysis.Continue(t); settled >= 0 {
 				t = continued.Ended()
 				answer = No
@@ -26,7 +26,7 @@ func findViolation(t engine.Trace, rule string) (Answer, []string) {
 	}
 	for _, s := range t.Steps {
 		for _, v := range s.Verdicts {
-			if v.Property == rule && v.Outcome == engine.Broken {
+			if v.Property == property && v.Outcome == engine.Broken {
 				return Yes, v.Cells
 			}
 		}

@@ -27,7 +27,7 @@ func (j Judgement) Signs() []Sign {
 		}[j.Fixed]
 		switch isFixed := j.Fixed == Yes; {
 		case isFixed && len(j.Regressions) > 0:
-			sign = Sign{Warning.Mark(), Warning, patch + " satisfies the ticket's property, but violates " + QuoteRules(j.Regressions)}
+			sign = Sign{Warning.Mark(), Warning, patch + " satisfies the ticket's property, but violates " + QuoteProperties(j.Regressions)}
 		case isFixed && j.Bug != Yes:
 			sign = Sign{"", Neutral, patch + " satisfies the property"}
 		}
@@ -87,7 +87,7 @@ func (j Judgement) Patch() (answer Sign, because string) {
 			because += " " + others
 		}
 		if len(j.Regressions) > 0 {
-			return Sign{Warning.Mark(), Warning, "The " + patch + " satisfies the ticket's property, but violates " + QuoteRules(j.Regressions) + "."}, because
+			return Sign{Warning.Mark(), Warning, "The " + patch + " satisfies the ticket's property, but violates " + QuoteProperties(j.Regressions) + "."}, because
 		}
 		if j.Bug != Yes {
 			return Sign{"", Neutral, "The " + patch + " satisfies the ticket's property, but no search shows that the unpatched version violates it."}, because
@@ -110,8 +110,8 @@ func (j Judgement) Patch() (answer Sign, because string) {
 	return Sign{"", Neutral, "Nobody knows yet whether the patch fixes it."}, because
 }
 
-// Shipped answers "does the model reproduce the bug?", and gives the evidence.
-func (j Judgement) Shipped() (answer Sign, because string) {
+// Unpatched answers "does the model reproduce the bug?", and gives the evidence.
+func (j Judgement) Unpatched() (answer Sign, because string) {
 	switch j.Bug {
 	case Yes:
 		because = fmt.Sprintf("A counterexample of %s violates “%s”.", explore.Steps(j.Steps), j.Title)

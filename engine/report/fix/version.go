@@ -22,12 +22,12 @@ func Scope(setup engine.Setup) string {
 
 // Failure is a declared setup in which a version breaks a rule.
 type Failure struct {
-	Setup    engine.Setup
-	Settings string         // in which it differs from the setup that was asked about: "threads=2"
-	Answer   explore.Answer // of the first rule that breaks, promised ones first
-	Shipped  engine.Setup   // the same settings without the patch
-	// AlsoShipped says whether that rule can break there, too.
-	AlsoShipped Answer
+	Setup     engine.Setup
+	Settings  string         // in which it differs from the setup that was asked about: "threads=2"
+	Answer    explore.Answer // of the first rule that breaks, promised ones first
+	Unpatched engine.Setup   // the same settings without the patch
+	// AlsoUnpatched says whether that rule can break there, too.
+	AlsoUnpatched Answer
 }
 
 // FailuresElsewhere returns the declared setups that run the same code as setup with other
@@ -42,8 +42,8 @@ func FailuresElsewhere(setup engine.Setup, found Found) []Failure {
 		}
 		r, searched := found(other)
 		if a, ok := firstFailure(r); searched && ok {
-			shipped := withoutPatch(other)
-			all = append(all, Failure{other, Settings(other, setup), a, shipped, canBreak(found, shipped, a.Name)})
+			unpatched := withoutPatch(other)
+			all = append(all, Failure{other, Settings(other, setup), a, unpatched, canBreak(found, unpatched, a.Name)})
 		}
 	}
 	return all
@@ -51,7 +51,7 @@ func FailuresElsewhere(setup engine.Setup, found Found) []Failure {
 
 // firstFailure returns the first promised rule that fails, or else the first of any.
 func firstFailure(r explore.Result) (explore.Answer, bool) {
-	i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && !a.Unpromised })
+	i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && !a.Optional })
 	if i < 0 {
 		i = slices.IndexFunc(r.Answers, explore.Answer.Failed)
 	}
@@ -102,7 +102,7 @@ func Settings(setup, base engine.Setup) string {
 func CountFailures(r explore.Result) (failed, undecided int) {
 	for _, a := range r.Answers {
 		switch {
-		case a.Failed() && !a.Unpromised:
+		case a.Failed() && !a.Optional:
 			failed++
 		case a.Verdict == engine.Unknown:
 			undecided++

@@ -278,7 +278,7 @@ func (l *Lab) firstChangedStory(mutant *engine.Scenario) string {
 }
 
 // playStory plays a story in a scenario, and returns a panic as an error.
-func playStory(mutant *engine.Scenario, story engine.Story) (scenes []engine.Scene, err error) {
+func playStory(mutant *engine.Scenario, story engine.Story) (scenes []engine.StoryPosition, err error) {
 	if f := engine.Contain(func() { scenes, err = mutant.Play(story) }); f != nil {
 		return nil, f
 	}

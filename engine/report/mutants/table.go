@@ -29,7 +29,7 @@ func (g Guard) String() string {
 // setups first, and then at notices. At last it searches the mutants in the setups of the notes. A claim always
 // has a control run (its counter), in which the same question has another answer.
 func (l *Lab) Guards(ctx context.Context, notices []Notice) ([]Guard, error) {
-	by, err := l.findWhatBreaksProperties(ctx, notices)
+	by, err := l.findWhatViolatesProperties(ctx, notices)
 	if err != nil {
 		return nil, err
 	}
@@ -42,7 +42,7 @@ func (l *Lab) Guards(ctx context.Context, notices []Notice) ([]Guard, error) {
 			continue
 		}
 		g := Guard{Name: "claim " + c.ID}
-		if c.Counter != "" {
+		if c.Control != "" {
 			g.By = "its counter"
 		}
 		count := 0
@@ -71,9 +71,9 @@ func (l *Lab) propertyNames() []string {
 	return names
 }
 
-// findWhatBreaksProperties returns for each property the first setup or
+// findWhatViolatesProperties returns for each property the first setup or
 // mutation that breaks it, or makes it unreachable.
-func (l *Lab) findWhatBreaksProperties(ctx context.Context, notices []Notice) (map[string]string, error) {
+func (l *Lab) findWhatViolatesProperties(ctx context.Context, notices []Notice) (map[string]string, error) {
 	by := map[string]string{}
 	note := func(answers []explore.Answer, complete bool, what string) {
 		for _, a := range answers {

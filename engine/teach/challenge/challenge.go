@@ -45,9 +45,9 @@ func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Scor
 	t = t.Ended()
 	if c.Mends() {
 		s.Used = len(Changed(c, setup))
-		s.Why = describeHarm(c, t)
+		s.Why = describeFailure(c, t)
 		if s.Why == "" {
-			s.Why = describeUnavoidableHarm(setup, t)
+			s.Why = describeUnavoidableFailure(setup, t)
 		}
 		s.Solved = s.Why == ""
 		return s
@@ -99,10 +99,10 @@ func Changed(c engine.Posed, setup engine.Setup) []engine.Assignment {
 	return all
 }
 
-// describeHarm returns why a run fails, or "" if it does not. A run fails if it violates a promised property, or
+// describeFailure returns why a run fails, or "" if it does not. A run fails if it violates a promised property, or
 // if the property c.Completes is not met in the end. Events that cannot happen are ignored.
-func describeHarm(c engine.Posed, t engine.Trace) string {
-	if n := compare.Breaks(t, ""); n >= 0 {
+func describeFailure(c engine.Posed, t engine.Trace) string {
+	if n := compare.FirstViolation(t, ""); n >= 0 {
 		for _, v := range t.Broken(n) {
 			if v.Defect() {
 				return "“" + v.Title + "” is violated: " + v.Reason
@@ -117,9 +117,9 @@ func describeHarm(c engine.Posed, t engine.Trace) string {
 	return ""
 }
 
-// describeUnavoidableHarm returns a clause about the inevitable failure of a run that has violated nothing yet. It
+// describeUnavoidableFailure returns a clause about the inevitable failure of a run that has violated nothing yet. It
 // returns "" unless every interleaving of the remaining events leads to a failure.
-func describeUnavoidableHarm(setup engine.Setup, t engine.Trace) string {
+func describeUnavoidableFailure(setup engine.Setup, t engine.Trace) string {
 	var schedule engine.Schedule
 	for n := 1; n <= t.Len(); n++ {
 		schedule = append(schedule, t.Event(n).Event)

@@ -42,7 +42,7 @@ func TestDraftScenarioAcceptsStory(t *testing.T) {
 		if err != nil {
 			t.Fatalf("reading the exported story: %v\n%s", err, text)
 		}
-		if faults := enginetest.WalkFaults(s, w); faults != nil {
+		if faults := enginetest.WalkthroughFaults(s, w); faults != nil {
 			t.Fatalf("the exported story has the faults %q, want none:\n%s", faults, text)
 		}
 		if story, err := engine.ParseStory("walk", text); err != nil || story.Format() != text || len(w.Chapters) != len(stops) {

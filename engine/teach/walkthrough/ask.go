@@ -39,7 +39,7 @@ func (r reader) readQuestion(ask, to int) (*Question, error) {
 // commands that follow, and the command that inspects the result.
 type questionRun struct {
 	reader
-	before     engine.Scene
+	before     engine.StoryPosition
 	commands   []string
 	inspection engine.Block
 }

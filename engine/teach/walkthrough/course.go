@@ -21,11 +21,11 @@ const (
 	primerPrefix = "primer-"
 )
 
-// lessonMark begins the line that gives a walkthrough its place in the course: {{lesson 3 | fencing}}.
-const lessonMark = "{{lesson "
+// courseMark begins the line that gives a walkthrough its place in the course: {{lesson 3 | fencing}}.
+const courseMark = "{{lesson "
 
-// Lesson is a walkthrough or a primer as a part of the course.
-type Lesson struct {
+// CoursePart is a walkthrough or a primer as a part of the course.
+type CoursePart struct {
 	Contents
 	First    address.Chapter
 	Number   int // from 1; a primer has none
@@ -35,21 +35,23 @@ type Lesson struct {
 // Course lists the lessons of some scenarios in the order in which they are taught: primers, then
 // walkthroughs by the places that they declare, then the others. It leaves out what cannot be
 // opened.
-func Course(all []*engine.Scenario) []Lesson {
-	var primers, lessons []Lesson
+func Course(all []*engine.Scenario) []CoursePart {
+	var primers, walkthroughs []CoursePart
 	for _, s := range all {
 		if c, err := OpenPrimer(s); err == nil {
-			primers = append(primers, Lesson{Contents: c, First: address.Chapter{Scenario: s, Name: c.Abouts[0].Name}, IsPrimer: true})
+			primers = append(primers, CoursePart{Contents: c, First: address.Chapter{Scenario: s, Name: c.Abouts[0].Name}, IsPrimer: true})
 		}
 		if c, err := Open(s); err == nil {
-			lessons = append(lessons, Lesson{Contents: c, First: address.Chapter{Scenario: s, Name: c.Abouts[0].Name}})
+			walkthroughs = append(walkthroughs, CoursePart{Contents: c, First: address.Chapter{Scenario: s, Name: c.Abouts[0].Name}})
 		}
 	}
-	slices.SortStableFunc(lessons, func(a, b Lesson) int { return cmp.Compare(cmp.Or(a.Place, math.MaxInt), cmp.Or(b.Place, math.MaxInt)) })
-	for i := range lessons {
-		lessons[i].Number = i + 1
+	slices.SortStableFunc(walkthroughs, func(a, b CoursePart) int {
+		return cmp.Compare(cmp.Or(a.Place, math.MaxInt), cmp.Or(b.Place, math.MaxInt))
+	})
+	for i := range walkthroughs {
+		walkthroughs[i].Number = i + 1
 	}
-	return append(primers, lessons...)
+	return append(primers, walkthroughs...)
 }
 
 // HasPrimer reports whether a scenario has stories/primer.txt.
@@ -64,13 +66,13 @@ func InPrimer(at address.Chapter) bool {
 func OpenPrimer(s *engine.Scenario) (Contents, error) { return readContents(s, primerFile) }
 
 // ReadPrimer is like [Read], but for the primer of a scenario.
-func ReadPrimer(s *engine.Scenario) (*Walk, error) { return readAndPlay(s, primerFile) }
+func ReadPrimer(s *engine.Scenario) (*Walkthrough, error) { return readAndPlay(s, primerFile) }
 
-// readLessonLine returns the place in the course and the topic that the first chapter declares. Both are optional.
-func (r reader) readLessonLine() (place int, topic string, err error) {
+// readCourseLine returns the place in the course and the topic that the first chapter declares. Both are optional.
+func (r reader) readCourseLine() (place int, topic string, err error) {
 	for line := range strings.Lines(r.blocks[0].Text) {
 		line = strings.TrimSpace(line)
-		if fields, ok := strings.CutPrefix(line, lessonMark); ok {
+		if fields, ok := strings.CutPrefix(line, courseMark); ok {
 			number, topic, _ := strings.Cut(strings.TrimSuffix(fields, "}}"), " | ")
 			n, err := strconv.Atoi(number)
 			if err != nil || n < 1 {

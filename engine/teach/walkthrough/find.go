@@ -44,7 +44,7 @@ func (a About) Replaces(at address.Chapter) bool {
 }
 
 // Abouts returns the name and the flags of each chapter.
-func (w *Walk) Abouts() []About {
+func (w *Walkthrough) Abouts() []About {
 	all := make([]About, len(w.Chapters))
 	for i, c := range w.Chapters {
 		all[i] = c.About
@@ -54,11 +54,11 @@ func (w *Walk) Abouts() []About {
 
 // Version returns the short version of the walkthrough, with its chapters renumbered, if short is
 // set and there is one. Otherwise it returns w.
-func (w *Walk) Version(short bool) *Walk {
+func (w *Walkthrough) Version(short bool) *Walkthrough {
 	if !short || !slices.ContainsFunc(w.Chapters, func(c Chapter) bool { return c.Short }) {
 		return w
 	}
-	v := &Walk{Title: w.Title, IsPrimer: w.IsPrimer}
+	v := &Walkthrough{Title: w.Title, IsPrimer: w.IsPrimer}
 	for _, c := range w.Chapters {
 		if c.Short {
 			c.N = len(v.Chapters) + 1
@@ -69,7 +69,7 @@ func (w *Walk) Version(short bool) *Walk {
 }
 
 // Main returns the number of chapters that are not for maintainers.
-func (w *Walk) Main() int {
+func (w *Walkthrough) Main() int {
 	n := 0
 	for _, c := range w.Chapters {
 		if !c.Maintainers {

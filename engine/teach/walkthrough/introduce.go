@@ -71,7 +71,7 @@ func (p Part) IsArranged() bool { return p.drawn != nil }
 
 // keepArrangements lets a line {{draws …}} apply to the following main chapters too, until one has its own line. A
 // summary does not inherit the line.
-func (w *Walk) keepArrangements() {
+func (w *Walkthrough) keepArrangements() {
 	var drawn []string
 	for i := range w.Chapters[:w.Main()] {
 		c := &w.Chapters[i]
@@ -98,7 +98,7 @@ func (c *Chapter) eachPart(visit func(*Part)) {
 // part of a scenario's walkthrough omits. It plays nothing.
 func WithoutOmitted(s *engine.Scenario) func(scene.Scene) scene.Scene {
 	var names []string
-	if r, _, err := parseStoryFile(s, walkFile); err == nil && len(r.blocks) > 0 {
+	if r, _, err := parseStoryFile(s, walkthroughFile); err == nil && len(r.blocks) > 0 {
 		for line := range strings.Lines(r.blocks[0].Text) {
 			if list, ok := strings.CutPrefix(strings.TrimSpace(line), omitMark); ok {
 				names = append(names, splitNames(list)...)
@@ -167,9 +167,9 @@ func (r reader) readIntroducedAndOmitted(p *Part, from, to int) error {
 				continue
 			}
 			for _, name := range splitNames(list) {
-				key, err := p.resolveStageName(name)
+				key, err := p.resolveDiagramName(name)
 				if patched, ok := p.At.Scenario.Patched(); err != nil && ok && names == &p.drawn {
-					if other, missing := NewPart(address.Of(p.At.Scenario, patched, nil), "").resolveStageName(name); missing == nil {
+					if other, missing := NewPart(address.Of(p.At.Scenario, patched, nil), "").resolveDiagramName(name); missing == nil {
 						key = other
 						err = nil
 					}
@@ -184,10 +184,10 @@ func (r reader) readIntroducedAndOmitted(p *Part, from, to int) error {
 	return nil
 }
 
-// resolveStageName returns the key of the node or place, or the name of the mark, that a story's
+// resolveDiagramName returns the key of the node or place, or the name of the mark, that a story's
 // name refers to. A story may name a place by its title or its key, so that a reworded title need
 // not change it.
-func (p Part) resolveStageName(name string) (string, error) {
+func (p Part) resolveDiagramName(name string) (string, error) {
 	var titles, others []string
 	key := ""
 	drawing, _ := p.trace.Scene(p.At.Step)
@@ -215,7 +215,7 @@ func (p Part) resolveStageName(name string) (string, error) {
 
 // hideUntilIntroduced marks as blank, in each part, the names that only a later part introduces.
 // What a chapter introduces before the reader's turn stays visible after it.
-func (w *Walk) hideUntilIntroduced() {
+func (w *Walkthrough) hideUntilIntroduced() {
 	var later []string
 	omitted := w.Chapters[0].First().omitted
 	without := func(names ...[]string) []string {

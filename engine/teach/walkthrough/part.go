@@ -27,7 +27,7 @@ type Part struct {
 	view       engine.View
 }
 
-func partFromScene(s *engine.Scenario, scene engine.Scene) Part {
+func partFromScene(s *engine.Scenario, scene engine.StoryPosition) Part {
 	at := address.Of(s, scene.Setup, scene.Schedule)
 	at.Preset = scene.Preset
 	return NewPart(at.At(scene.Step), "")

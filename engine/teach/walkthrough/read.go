@@ -16,7 +16,7 @@ type reader struct {
 	story    engine.Story
 	lines    []string // of its file
 	blocks   []engine.Block
-	scenes   []engine.Scene // after each block
+	scenes   []engine.StoryPosition // after each block
 }
 
 const heading = "## "
@@ -197,8 +197,8 @@ func (r reader) extractClaimsAndNarration(c *Chapter, from, to int) (map[int]str
 		for line := range strings.Lines(b.Text) {
 			line = strings.TrimSuffix(line, "\n")
 			isChapterLine := i == 0 && strings.HasPrefix(line, aboutMark)
-			isLessonLine := from+i == 0 && (strings.HasPrefix(line, lessonMark) || strings.HasPrefix(line, omitMark))
-			if isChapterLine || isLessonLine || isDirective(line) {
+			isCourseLine := from+i == 0 && (strings.HasPrefix(line, courseMark) || strings.HasPrefix(line, omitMark))
+			if isChapterLine || isCourseLine || isDirective(line) {
 				continue // other functions read these lines
 			}
 			ids, found := strings.CutPrefix(line, "{{claims ")

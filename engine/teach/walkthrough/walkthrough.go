@@ -11,11 +11,11 @@ import (
 	"interleave/engine/address"
 )
 
-// walkFile names the story that is a scenario's walkthrough.
-const walkFile = "walk"
+// walkthroughFile names the story that is a scenario's walkthrough.
+const walkthroughFile = "walk"
 
-// Walk is the walkthrough of a scenario.
-type Walk struct {
+// Walkthrough is the walkthrough of a scenario.
+type Walkthrough struct {
 	Title    string
 	Chapters []Chapter
 	IsPrimer bool
@@ -94,7 +94,7 @@ func (q *Question) Answer() Choice {
 }
 
 // Has reports whether a scenario has a walkthrough.
-func Has(s *engine.Scenario) bool { return hasStory(s, walkFile) }
+func Has(s *engine.Scenario) bool { return hasStory(s, walkthroughFile) }
 
 func hasStory(s *engine.Scenario, file string) bool {
 	if s.Stories == nil {
@@ -116,7 +116,7 @@ type Contents struct {
 }
 
 // Open reads the contents of the walkthrough of a scenario.
-func Open(s *engine.Scenario) (Contents, error) { return readContents(s, walkFile) }
+func Open(s *engine.Scenario) (Contents, error) { return readContents(s, walkthroughFile) }
 
 func readContents(s *engine.Scenario, file string) (Contents, error) {
 	r, title, err := parseStoryFile(s, file)
@@ -138,7 +138,7 @@ func readContents(s *engine.Scenario, file string) (Contents, error) {
 			c.Questions++
 		}
 	}
-	c.Place, c.Topic, err = r.readLessonLine()
+	c.Place, c.Topic, err = r.readCourseLine()
 	return c, err
 }
 
@@ -178,18 +178,18 @@ func parseStoryFile(s *engine.Scenario, file string) (r reader, title string, er
 
 // Read plays the walkthrough of a scenario and computes what its questions
 // offer. That takes some hundred replays: a server does it once. The error has a line for each mistake.
-func Read(s *engine.Scenario) (*Walk, error) { return readAndPlay(s, walkFile) }
+func Read(s *engine.Scenario) (*Walkthrough, error) { return readAndPlay(s, walkthroughFile) }
 
-func readAndPlay(s *engine.Scenario, file string) (*Walk, error) {
+func readAndPlay(s *engine.Scenario, file string) (*Walkthrough, error) {
 	r, title, err := parseStoryFile(s, file)
 	if err != nil {
 		return nil, err
 	}
-	if _, _, err := r.readLessonLine(); err != nil {
+	if _, _, err := r.readCourseLine(); err != nil {
 		return nil, err
 	}
 	r.scenes, err = s.Play(r.story) // the chapters before a command that fails are still read
-	w := &Walk{Title: title, IsPrimer: file == primerFile, IsExplicit: slices.ContainsFunc(r.lines, isOutlineLine)}
+	w := &Walkthrough{Title: title, IsPrimer: file == primerFile, IsExplicit: slices.ContainsFunc(r.lines, isOutlineLine)}
 	var mistakes []error
 	hasFaultyExperiment := false
 	for from, to := 0, r.nextChapterStart(0); from < to && to <= len(r.scenes); from, to = to, r.nextChapterStart(to) {

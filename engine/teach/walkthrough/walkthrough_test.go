@@ -14,7 +14,7 @@ import (
 )
 
 // read reads a walkthrough of the chapters in a text.
-func read(chapters string) (*walkthrough.Walk, error) {
+func read(chapters string) (*walkthrough.Walkthrough, error) {
 	s := *hdds17458.Scenario()
 	s.Stories = fstest.MapFS{"walk.txt": {Data: []byte("# Walkthrough\n\n" + chapters)}}
 	return walkthrough.Read(&s)

@@ -90,17 +90,17 @@ func holds(setup engine.Setup, property string, found Found) bool {
 }
 
 // declaration returns what a model says of a property. The lower its rank, the more serious is its violation.
-func declaration(setup engine.Setup, property string) (rank int, rule engine.RuleEnding) {
+func declaration(setup engine.Setup, property string) (rank int, name engine.RuleEnding) {
 	declare := setup.Scenario().Ending
 	if declare == nil {
-		return 0, rule
+		return 0, name
 	}
-	rules := declare(setup).Rules
-	i := slices.IndexFunc(rules, func(r engine.RuleEnding) bool { return r.Name == property })
+	properties := declare(setup).Rules
+	i := slices.IndexFunc(properties, func(r engine.RuleEnding) bool { return r.Name == property })
 	if i < 0 {
-		return len(rules), rule
+		return len(properties), name
 	}
-	return i, rules[i]
+	return i, properties[i]
 }
 
 // groupBySigns returns the group of a row that searches a further property in the settings of the ticket's bug.
@@ -123,8 +123,8 @@ func (r Row) nameByProperty(found Found) string {
 			setup = cell.Run.Setup
 		}
 	}
-	if _, rule := declaration(setup, property); rule.Risk != "" {
-		return rule.Risk
+	if _, property := declaration(setup, property); property.Risk != "" {
+		return property.Risk
 	}
 	result, _ := found(setup)
 	a, _ := result.Answer(property)

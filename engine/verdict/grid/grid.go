@@ -98,7 +98,7 @@ func withProperties(failure rollout.Failure, found Found) rollout.Failure {
 	var searches []rollout.Search
 	for _, search := range failure.Searches {
 		for _, a := range r.Answers {
-			if !a.Unpromised {
+			if !a.Optional {
 				searches = append(searches, rollout.Search{Base: search.Base, Property: a.Name})
 			}
 		}

@@ -128,7 +128,7 @@ func TestEachCrossPlaysItsFailureWithItsFix(t *testing.T) {
 				if !row.HasProperty(cell.Property) {
 					t.Errorf("%s plays a violation of %s, which is not a property of its row", name, cell.Property)
 				}
-				if fix.Breaks(engine.Replay(cell.Run.Setup.Machine(), cell.Run.Schedule), cell.Property) != fix.Yes {
+				if fix.Violates(engine.Replay(cell.Run.Setup.Machine(), cell.Run.Schedule), cell.Property) != fix.Yes {
 					t.Errorf("%s plays %s, which does not violate %s", name, cell.Run, cell.Property)
 				}
 			}

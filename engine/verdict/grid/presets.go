@@ -39,7 +39,7 @@ type presetKey struct {
 // address has no scenario if no step does, or if an earlier event cannot happen.
 func (p *Plan) replayPreset(s *engine.Scenario, key presetKey) (none address.Address) {
 	own, events, _ := s.Preset(key.preset)
-	base, _ := compare.WithRole(own, engine.SetupShipped)
+	base, _ := compare.WithRole(own, engine.SetupUnpatched)
 	setup, isAllowed := p.declared.Columns[key.column].In(base)
 	if !isAllowed {
 		return none

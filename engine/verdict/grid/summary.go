@@ -102,7 +102,7 @@ func (p *Plan) Summarize(found Found) Summary {
 func safeguardsOf(s *engine.Scenario) (f rollout.Failure) {
 	for _, safeguard := range s.Safeguards {
 		if setup, ok := s.Named(cmp.Or(safeguard.Setup, string(engine.SetupPatched))); ok {
-			base, _ := compare.WithRole(setup, engine.SetupShipped)
+			base, _ := compare.WithRole(setup, engine.SetupUnpatched)
 			f.Searches = append(f.Searches, rollout.Search{Base: base, Property: safeguard.Rule})
 		}
 	}
@@ -117,7 +117,7 @@ func (p *Plan) rowsOfDeclaredSetups(shown []Row, found Found) (rows []Row) {
 	s := judged.Base.Scenario()
 	for _, declared := range s.Setups {
 		setup, _ := s.Named(declared.Name)
-		base, _ := compare.WithRole(setup, engine.SetupShipped)
+		base, _ := compare.WithRole(setup, engine.SetupUnpatched)
 		if patched, _ := p.declared.Columns[rollout.PatchColumn].In(base); patched != setup || p.table.AssumptionOf(setup) != "" {
 			continue
 		}

@@ -30,13 +30,13 @@ func tellPreset(t *testing.T, s *engine.Scenario, preset string) (story string) 
 		t.Fatal(err)
 	}
 	replay := func(u engine.Setup, events engine.Schedule) engine.Trace { return engine.Replay(u.Machine(), events) }
-	forecast := analysis.Extend(replay, setup, schedule)
-	trace := forecast.Trace
-	at := engine.Moment{Trace: trace, Step: trace.Len(), Harm: -1, Acts: forecast.Marks.Acts}
+	extended := analysis.Extend(replay, setup, schedule)
+	trace := extended.Trace
+	at := engine.Moment{Trace: trace, Step: trace.Len(), Harm: -1, Acts: extended.Marks.Acts}
 	for n, step := range trace.Steps {
 		story += trace.KeyEvent(n).Caption + "\n"
 		for _, v := range trace.Breaks(n) {
-			if n <= forecast.Own {
+			if n <= extended.Own {
 				words := s.Ending(setup).Synopsis(engine.Moment{Trace: trace, Step: n, Harm: n, Rule: v.Property, Acts: -1})
 				story += words.Why + words.Impact + "\n"
 			}

@@ -27,7 +27,7 @@ type Card struct {
 	isDrawn bool // the card is for the diagram; otherwise only its cells are needed
 }
 
-type blame struct{ rule, key string }
+type blame struct{ property, key string }
 
 // Collection is a [List] or a [Set].
 type Collection interface {
@@ -94,7 +94,7 @@ func joinDetail(item scene.Item) string {
 
 // Blame marks a cell of this component as the cause, for as long as a rule is broken. Call it only
 // in the states in which the cell is to blame.
-func (c *Card) Blame(rule, key string) { c.blamed = append(c.blamed, blame{rule, key}) }
+func (c *Card) Blame(property, key string) { c.blamed = append(c.blamed, blame{property, key}) }
 
 // assignItemID derives the ID of an item from its text. If an earlier item of the card has the same text, the
 // new item gets another ID, and slides out of the earlier item.
@@ -224,18 +224,18 @@ func (p *Place) Flows() *Place {
 
 // drawNode returns the node, with its cells marked as the failure or as its cause. A cell that is both is marked
 // as the failure.
-func (c *Card) drawNode(context scene.Context, harmed []string) scene.Node {
+func (c *Card) drawNode(context scene.Context, failed []string) scene.Node {
 	var causes []string
 	for _, b := range c.blamed {
 		if !slices.ContainsFunc(c.places, func(p *Place) bool { return slices.Contains(p.place.AllCells(), c.node.Key+"/"+b.key) }) {
 			panic(fmt.Sprintf("Blame names the cell %q, and %s shows none: it is one of %s", b.key, c.node.Key, c.joinCellKeys()))
 		}
-		if context.IsBroken(b.rule) {
+		if context.IsBroken(b.property) {
 			causes = append(causes, c.node.Key+"/"+b.key)
 		}
 	}
 	flag := func(cells []string) scene.Flag {
-		if len(cells) > 0 && slices.Contains(harmed, cells[0]) {
+		if len(cells) > 0 && slices.Contains(failed, cells[0]) {
 			return scene.Harm
 		}
 		return scene.Cause.If(len(cells) > 0 && slices.Contains(causes, cells[0]))

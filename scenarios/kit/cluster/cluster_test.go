@@ -101,7 +101,7 @@ func heard(m engine.Machine) string {
 	return strings.Join(slices.Sorted(maps.Keys(ends)), " ")
 }
 
-func TestFaultsWithinBudgets(t *testing.T) {
+func TestFaultsWithinBounds(t *testing.T) {
 	for _, c := range []struct {
 		setup       string
 		connections bool

@@ -48,28 +48,28 @@ var faults = [faultKinds]struct{ key, title, note, usedUp string }{
 	},
 }
 
-func (f fault) budgetSetting(choices []int) engine.Switch {
+func (f fault) boundSetting(choices []int) engine.Switch {
 	return kit.WithNote(kit.Number(faults[f].key, faults[f].title, choices...), faults[f].note)
 }
 
 // Crashes returns the setting "crashes": how often nodes may crash in one run. The first choice is
 // the default.
-func Crashes(choices ...int) engine.Switch { return crashes.budgetSetting(choices) }
+func Crashes(choices ...int) engine.Switch { return crashes.boundSetting(choices) }
 
 // Losses returns the setting "losses": how many messages the network may lose in one run.
-func Losses(choices ...int) engine.Switch { return losses.budgetSetting(choices) }
+func Losses(choices ...int) engine.Switch { return losses.boundSetting(choices) }
 
 // Duplicates returns the setting "duplicates": how many messages the network may copy in one run.
-func Duplicates(choices ...int) engine.Switch { return duplicates.budgetSetting(choices) }
+func Duplicates(choices ...int) engine.Switch { return duplicates.boundSetting(choices) }
 
 // Reorders returns the setting "reorders": how often a message may overtake older ones on its link
 // in one run. Messages on different links arrive in any order anyway.
-func Reorders(choices ...int) engine.Switch { return reorders.budgetSetting(choices) }
+func Reorders(choices ...int) engine.Switch { return reorders.boundSetting(choices) }
 
-// budgets has the budget of each fault in a setup, or -1 if the scenario has no such setting.
-type budgets [faultKinds]int8
+// bounds has the budget of each fault in a setup, or -1 if the scenario has no such setting.
+type bounds [faultKinds]int8
 
-func budgetsOf(u engine.Setup) (b budgets) {
+func boundsOf(u engine.Setup) (b bounds) {
 	for f, kind := range faults {
 		b[f] = -1
 		if slices.ContainsFunc(u.Scenario().Settings, func(sw engine.Switch) bool { return sw.Key == kind.key }) {
@@ -83,10 +83,10 @@ func budgetsOf(u engine.Setup) (b budgets) {
 	return b
 }
 
-func (b budgets) has(f fault) bool { return b[f] >= 0 }
+func (b bounds) has(f fault) bool { return b[f] >= 0 }
 
 // absenceReason says that this setup does not have a fault, or returns "".
-func (b budgets) absenceReason(f fault) string {
+func (b bounds) absenceReason(f fault) string {
 	return kit.Only(b[f] <= 0, "this setup has no "+faults[f].title)
 }
 
@@ -94,10 +94,10 @@ func (b budgets) absenceReason(f fault) string {
 // not set. Each constant is the first bit of a group. For example, running<<2 says that the node with the index 2
 // is running.
 const (
-	running  engine.Facts = 1                      // a bit for each node that is up
-	stopped               = running << MaxNodes    // a bit for each node that is down
-	inBudget              = stopped << MaxNodes    // a bit for each fault whose budget is not used up
-	carrying              = inBudget << faultKinds // a bit for each link that has a message
+	running     engine.Facts = 1                         // a bit for each node that is up
+	stopped                  = running << MaxNodes       // a bit for each node that is down
+	withinBound              = stopped << MaxNodes       // a bit for each fault whose budget is not used up
+	carrying                 = withinBound << faultKinds // a bit for each link that has a message
 )
 
 func (c *builder[N, M, G]) filterFacts(s *State[N, M, G]) (facts engine.Facts) {
@@ -109,8 +109,8 @@ func (c *builder[N, M, G]) filterFacts(s *State[N, M, G]) (facts engine.Facts) {
 		}
 	}
 	for f, used := range s.used {
-		if used < c.budgets[f] {
-			facts |= inBudget << f
+		if used < c.bounds[f] {
+			facts |= withinBound << f
 		}
 	}
 	all := s.inFlight.Items()
@@ -130,20 +130,20 @@ func (c *builder[N, M, G]) factsNeededBy(action string, at engine.At) engine.Fac
 }
 
 func (c *builder[N, M, G]) addCrashes() {
-	if !c.budgets.has(crashes) {
+	if !c.bounds.has(crashes) {
 		return
 	}
 	each := engine.Each(c.Nodes)
-	absent := func(at engine.At) string { return cmp.Or(c.missingNodeReason(at[0]), c.budgets.absenceReason(crashes)) }
+	absent := func(at engine.At) string { return cmp.Or(c.missingNodeReason(at[0]), c.bounds.absenceReason(crashes)) }
 	c.addAction(engine.Action[State[N, M, G]]{
 		Name: "crash", Key: "x", Label: "{0} crashes", Each: each, Group: engine.GroupEnvironment, Sign: engine.Fault, Absent: absent,
 		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
 			if s.down[at[0]] {
 				return engine.Because(isDown)
 			}
-			return c.requireBudget(s, crashes)
+			return c.requireBound(s, crashes)
 		},
-	}, c.crash, func(at engine.At) engine.Facts { return running<<at[0] | inBudget<<crashes })
+	}, c.crash, func(at engine.At) engine.Facts { return running<<at[0] | withinBound<<crashes })
 	c.addAction(engine.Action[State[N, M, G]]{
 		Name: "restart", Key: "r", Label: "{0} restarts", Each: each, Group: engine.GroupEnvironment, Fair: true, Absent: absent,
 		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
@@ -152,9 +152,9 @@ func (c *builder[N, M, G]) addCrashes() {
 	}, c.restart, func(at engine.At) engine.Facts { return stopped << at[0] })
 }
 
-// requireBudget returns a reason if the budget of a fault is used up.
-func (c *builder[N, M, G]) requireBudget(s *State[N, M, G], f fault) engine.Reason {
-	return kit.Require(s.used[f] < c.budgets[f], faults[f].usedUp)
+// requireBound returns a reason if the budget of a fault is used up.
+func (c *builder[N, M, G]) requireBound(s *State[N, M, G], f fault) engine.Reason {
+	return kit.Require(s.used[f] < c.bounds[f], faults[f].usedUp)
 }
 
 func (c *builder[N, M, G]) crash(t Turn[N, M, G]) {

@@ -65,22 +65,22 @@ func requireMessage[N, M, G comparable](s *State[N, M, G], at engine.At) engine.
 // faultGuard returns the guard of a fault that needs a message and some of its budget.
 func (c *builder[N, M, G]) faultGuard(f fault) func(*State[N, M, G], engine.At) engine.Reason {
 	return func(s *State[N, M, G], at engine.At) engine.Reason {
-		return cmp.Or(requireMessage(s, at), c.requireBudget(s, f))
+		return cmp.Or(requireMessage(s, at), c.requireBound(s, f))
 	}
 }
 
 func (c *builder[N, M, G]) addLosses() {
-	missesWhileDown := c.budgets.has(crashes) && !c.Connections
-	if !c.budgets.has(losses) && !missesWhileDown {
+	missesWhileDown := c.bounds.has(crashes) && !c.Connections
+	if !c.bounds.has(losses) && !missesWhileDown {
 		return
 	}
-	absent := kit.Only(!missesWhileDown || c.budgets[crashes] == 0, c.budgets.absenceReason(losses))
+	absent := kit.Only(!missesWhileDown || c.bounds[crashes] == 0, c.bounds.absenceReason(losses))
 	lose := c.linkAction("lose", "l", "a message from {1} to {0} is lost", "“%[3]s” from %[2]s to %[1]s is lost", absent)
 	lose.Unless = func(s *State[N, M, G], at engine.At) engine.Reason {
 		if why := requireMessage(s, at); !why.Well() || s.down[at[0]] {
 			return why
 		}
-		return c.requireBudget(s, losses)
+		return c.requireBound(s, losses)
 	}
 	lose.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
 		if !s.down[at[0]] {
@@ -93,12 +93,12 @@ func (c *builder[N, M, G]) addLosses() {
 }
 
 func (c *builder[N, M, G]) addDuplicates() {
-	if !c.budgets.has(duplicates) {
+	if !c.bounds.has(duplicates) {
 		return
 	}
 	label := "a message from {1} to {0} is duplicated"
 	sentence := "“%[3]s” from %[2]s to %[1]s is duplicated"
-	duplicate := c.linkAction("duplicate", "u", label, sentence, c.budgets.absenceReason(duplicates))
+	duplicate := c.linkAction("duplicate", "u", label, sentence, c.bounds.absenceReason(duplicates))
 	duplicate.Unless = c.faultGuard(duplicates)
 	duplicate.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
 		s.used[duplicates]++
@@ -108,16 +108,16 @@ func (c *builder[N, M, G]) addDuplicates() {
 		t.insertMessage(first, n, e)
 		t.recordTransit(e, engine.Duplicated)
 	}
-	c.addAction(duplicate, nil, func(at engine.At) engine.Facts { return carrying<<linkOfEvent(at) | inBudget<<duplicates })
+	c.addAction(duplicate, nil, func(at engine.At) engine.Facts { return carrying<<linkOfEvent(at) | withinBound<<duplicates })
 }
 
 func (c *builder[N, M, G]) addReorders() {
-	if !c.budgets.has(reorders) {
+	if !c.bounds.has(reorders) {
 		return
 	}
 	label := "message {2} from {1} to {0} overtakes the older ones"
 	sentence := "“%[3]s” from %[2]s to %[1]s overtakes the older messages"
-	reorder := c.linkAction("reorder", "o", label, sentence, c.budgets.absenceReason(reorders))
+	reorder := c.linkAction("reorder", "o", label, sentence, c.bounds.absenceReason(reorders))
 	var positions []engine.Arg
 	for i := int8(1); i < c.env.linkCapacity; i++ {
 		positions = append(positions, engine.Arg{Name: fmt.Sprint(i + 1), Short: fmt.Sprint(i + 1), N: i})
@@ -129,7 +129,7 @@ func (c *builder[N, M, G]) addReorders() {
 		first, _ := s.findMessagesOn(linkOfEvent(at))
 		s.inFlight.Insert(first, s.inFlight.Take(first+at[2]))
 	}
-	c.addAction(reorder, nil, func(at engine.At) engine.Facts { return carrying<<linkOfEvent(at) | inBudget<<reorders })
+	c.addAction(reorder, nil, func(at engine.At) engine.Facts { return carrying<<linkOfEvent(at) | withinBound<<reorders })
 }
 
 // initialTransits lists the messages that Init has sent.

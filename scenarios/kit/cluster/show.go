@@ -19,7 +19,7 @@ func (c *builder[N, M, G]) buildCards(s *State[N, M, G], isDrawn bool) []*Card {
 	}
 	for i := range s.size {
 		card := c.showNode(s, i, isDrawn)
-		if c.budgets.has(crashes) {
+		if c.bounds.has(crashes) {
 			card.addCell("running", "running", !s.down[i])
 		}
 		if s.down[i] && isDrawn {
@@ -96,14 +96,14 @@ func (c *builder[N, M, G]) buildView(s *State[N, M, G], _ engine.Tallies) (v eng
 }
 
 func (c *builder[N, M, G]) drawScene(s *State[N, M, G], context scene.Context) (drawing scene.Scene) {
-	var harmed []string
-	for _, rule := range c.Rules {
-		if context.IsBroken(rule.Name) {
-			harmed = append(harmed, rule.Fails(s).Cells(c.Names)...)
+	var failed []string
+	for _, property := range c.Rules {
+		if context.IsBroken(property.Name) {
+			failed = append(failed, property.Fails(s).Cells(c.Names)...)
 		}
 	}
 	for i, card := range c.buildCards(s, true) {
-		node := card.drawNode(context, harmed)
+		node := card.drawNode(context, failed)
 		n := i - len(c.Outside) // the number of the node, or negative for a component outside
 		last := len(node.Places) - 1
 		hasInbox := n >= 0 && c.Receive != nil

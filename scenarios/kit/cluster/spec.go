@@ -96,7 +96,7 @@ func (spec Spec[N, M, G]) Compile(u engine.Setup) engine.Machine {
 // Model returns the model that [Spec.Compile] compiles, for an author who has more to add to it.
 func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 	spec.Size = cmp.Or(spec.Size, len(spec.Nodes))
-	c := &builder[N, M, G]{Spec: spec, budgets: budgetsOf(u), needs: map[string]func(engine.At) engine.Facts{}}
+	c := &builder[N, M, G]{Spec: spec, bounds: boundsOf(u), needs: map[string]func(engine.At) engine.Facts{}}
 	c.env = environment{
 		names:        spec.Nodes,
 		linkCapacity: int8(min(cmp.Or(spec.LinkCapacity, 2), MaxInFlight)),
@@ -150,7 +150,7 @@ func (c *builder[N, M, G]) components() []engine.Component {
 type builder[N, M, G comparable] struct {
 	Spec[N, M, G]
 	env     environment
-	budgets budgets
+	bounds  bounds
 	actions []engine.Action[State[N, M, G]]
 	needs   map[string]func(engine.At) engine.Facts // by action
 
@@ -169,7 +169,7 @@ func (c *builder[N, M, G]) specMistakes() (all []string) {
 	note(c.Size < 0 || c.Size > len(c.Nodes), "Spec.Size is %d, but Spec.Nodes has %d", c.Size, len(c.Nodes))
 	note(c.LinkCapacity < 0, "Spec.LinkCapacity is %d: give it 1 or more", c.LinkCapacity)
 	note(c.Show == nil, "the Spec needs a Show, which declares what a node shows")
-	note(c.Survives == nil && c.budgets.has(crashes), "the scenario has crashes, so the Spec needs a Survives, which returns what a crash leaves of a node")
+	note(c.Survives == nil && c.bounds.has(crashes), "the scenario has crashes, so the Spec needs a Survives, which returns what a crash leaves of a node")
 	for _, step := range c.Steps {
 		note(step.Do == nil, "the step %s needs an effect, Do", step.Name)
 		note(step.WithPeer && step.With != nil, "the step %s has With and WithPeer: leave one out", step.Name)

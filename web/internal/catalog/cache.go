@@ -156,12 +156,12 @@ func (c *cache) reserve(ctx context.Context, bytes int64) error {
 func (c *cache) tryReserve(bytes int64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if held, _ := c.cachedBytes(); c.reserved+held+bytes > c.config.Budget {
+	if held, _ := c.cachedBytes(); c.reserved+held+bytes > c.config.MaxBytes {
 		return false // evicting would not help yet
 	}
 	c.reserved += bytes
 	for {
-		if _, all := c.cachedBytes(); c.reserved+all <= c.config.Budget || !c.evictOldest(0) {
+		if _, all := c.cachedBytes(); c.reserved+all <= c.config.MaxBytes || !c.evictOldest(0) {
 			return true
 		}
 	}

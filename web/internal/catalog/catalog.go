@@ -19,8 +19,8 @@ import (
 	"interleave/web/internal/idlememory"
 )
 
-// DefaultBudget is the memory for reading and caching uploads, in bytes, if Config names none.
-const DefaultBudget = 1 << 30
+// DefaultMaxBytes is the memory for reading and caching uploads, in bytes, if Config names none.
+const DefaultMaxBytes = 1 << 30
 
 // Limits of the time that an upload may take.
 const (
@@ -45,10 +45,10 @@ var fileID = regexp.MustCompile(recorded.Prefix + `[0-9a-f]{20}`)
 
 // Config holds the settings of a catalog.
 type Config struct {
-	Store  *store.Store // nil: uploads stay in memory, and their links end with their eviction
-	Log    *slog.Logger
-	Budget int64 // bytes; 0: DefaultBudget
-	Memory *idlememory.Releaser
+	Store    *store.Store // nil: uploads stay in memory, and their links end with their eviction
+	Log      *slog.Logger
+	MaxBytes int64 // bytes; 0: DefaultMaxBytes
+	Memory   *idlememory.Releaser
 
 	InBrowser bool // the catalog is that of a static site, whose reader can start no server
 }
@@ -68,7 +68,7 @@ type Catalog struct {
 
 // New returns a catalog. The caller must close it.
 func New(reports []*engine.Scenario, c Config) *Catalog {
-	c.Budget = cmp.Or(c.Budget, DefaultBudget)
+	c.MaxBytes = cmp.Or(c.MaxBytes, DefaultMaxBytes)
 	return &Catalog{
 		Reports:     reports,
 		config:      c,

@@ -23,7 +23,7 @@ func logFile(digit int) []recorded.File {
 
 func logMemory(t *testing.T) recorded.Memory {
 	t.Helper()
-	m, err := recorded.EstimateMemory(t.Context(), logFile(0), DefaultBudget)
+	m, err := recorded.EstimateMemory(t.Context(), logFile(0), DefaultMaxBytes)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +33,7 @@ func logMemory(t *testing.T) recorded.Memory {
 // tightCatalog returns a catalog that can read one log, but not while it caches another.
 func tightCatalog(t *testing.T, withStore bool) *Catalog {
 	t.Helper()
-	config := Config{Log: slog.New(slog.DiscardHandler), Budget: logMemory(t).Reading}
+	config := Config{Log: slog.New(slog.DiscardHandler), MaxBytes: logMemory(t).Reading}
 	if withStore {
 		var err error
 		if config.Store, err = store.Open(t.TempDir(), config.Log); err != nil {
@@ -139,7 +139,7 @@ func TestOnlyUploadsCanBeTooLarge(t *testing.T) {
 	roomy := tightCatalog(t, true)
 	id := mustUpload(t, roomy, 1)
 	config := roomy.config
-	config.Budget = 1
+	config.MaxBytes = 1
 	c := New(nil, config)
 	defer c.Close()
 	if _, err := upload(t.Context(), c, 1); !errors.As(err, new(*TooLargeError)) {
@@ -165,7 +165,7 @@ func TestSparseTraceIsCharged(t *testing.T) {
 		fmt.Fprintf(&b, "\nState %d: <Step line 1, col 1 to line 1, col 9 of module M>\n/\\ v%d = 1\n", n+2, n)
 	}
 	fetch := func() ([]recorded.File, error) { return []recorded.File{{Content: []byte(b.String())}}, nil }
-	small := New(nil, Config{Budget: 16 << 20})
+	small := New(nil, Config{MaxBytes: 16 << 20})
 	large := New(nil, Config{})
 	if _, err := small.Upload(t.Context(), fetch); !errors.As(err, new(*TooLargeError)) || small.MemoryInUse() != 0 {
 		t.Errorf("a small server answers %v, and has %d bytes in use; want a TooLargeError and 0", err, small.MemoryInUse())
@@ -178,8 +178,8 @@ func TestSparseTraceIsCharged(t *testing.T) {
 func TestTwoLargestGraphsFit(t *testing.T) {
 	const edge = "1 -> 2 [label=\"A\"];\n"
 	text := []byte("strict digraph DiskGraph {\n" + strings.Repeat(edge, recorded.MaxText/len(edge)-2))
-	if m, _ := recorded.EstimateMemory(t.Context(), []recorded.File{{Content: text}}, DefaultBudget); 2*m.Reading > DefaultBudget {
-		t.Errorf("a graph of %d MiB needs %d MiB, want at most half of %d MiB", len(text)>>20, m.Reading>>20, DefaultBudget>>20)
+	if m, _ := recorded.EstimateMemory(t.Context(), []recorded.File{{Content: text}}, DefaultMaxBytes); 2*m.Reading > DefaultMaxBytes {
+		t.Errorf("a graph of %d MiB needs %d MiB, want at most half of %d MiB", len(text)>>20, m.Reading>>20, DefaultMaxBytes>>20)
 	}
 }
 
@@ -248,7 +248,7 @@ func TestRemovedAndIdleFilesLeaveMemory(t *testing.T) {
 
 func TestAdviceFitsABrowser(t *testing.T) {
 	for _, inBrowser := range []bool{false, true} {
-		c := New(nil, Config{Budget: 1, InBrowser: inBrowser})
+		c := New(nil, Config{MaxBytes: 1, InBrowser: inBrowser})
 		defer c.Close()
 		if _, err := upload(t.Context(), c, 1); err == nil || strings.Contains(err.Error(), "--file-memory") == inBrowser {
 			t.Errorf("in a browser: %v, the error is %v; want an error that names --file-memory only outside a browser", inBrowser, err)

@@ -13,8 +13,8 @@ import (
 
 // TooLargeError is the error about an upload that needs more than the whole budget.
 type TooLargeError struct {
-	Needs, Budget int64
-	InBrowser     bool
+	Needs, Limit int64
+	InBrowser    bool
 }
 
 func (e *TooLargeError) Error() string {
@@ -23,8 +23,8 @@ func (e *TooLargeError) Error() string {
 		advice = "this site takes at most %s MiB of your browser: open a shorter file, or install Interleave and use viz open"
 	}
 	needs := sentences.Number(int(e.Needs>>20) + 1)
-	budget := sentences.Number(int(e.Budget >> 20))
-	return fmt.Sprintf("reading this may take %s MiB of memory or more, and "+advice, needs, budget)
+	limit := sentences.Number(int(e.Limit >> 20))
+	return fmt.Sprintf("reading this may take %s MiB of memory or more, and "+advice, needs, limit)
 }
 
 // UnreadableError is the error about a file that the store has, and that cannot be opened.
@@ -96,10 +96,10 @@ func (c *Catalog) fetchAndReserve(ctx context.Context, r readRequest) (files []r
 	if files, err = r.fetch(); err != nil {
 		return nil, needs, err
 	}
-	if needs, err = recorded.EstimateMemory(ctx, files, c.config.Budget); err != nil {
+	if needs, err = recorded.EstimateMemory(ctx, files, c.config.MaxBytes); err != nil {
 		return nil, needs, context.Cause(ctx)
 	}
-	if needs, err = c.fitToBudget(r, needs); err != nil {
+	if needs, err = c.fitToLimit(r, needs); err != nil {
 		return nil, needs, err
 	}
 	return files, needs, c.uploads.reserve(ctx, needs.Reading)
@@ -108,7 +108,7 @@ func (c *Catalog) fetchAndReserve(ctx context.Context, r readRequest) (files []r
 // extendReservation adds to the reservation of a reading under way. It does not wait, because two
 // readings could wait for each other.
 func (c *Catalog) extendReservation(r readRequest, has *recorded.Memory, more recorded.Memory) error {
-	needs, err := c.fitToBudget(r, recorded.Memory{Reading: has.Reading + more.Reading, Kept: has.Kept + more.Kept})
+	needs, err := c.fitToLimit(r, recorded.Memory{Reading: has.Reading + more.Reading, Kept: has.Kept + more.Kept})
 	if err != nil {
 		return err
 	}
@@ -119,13 +119,13 @@ func (c *Catalog) extendReservation(r readRequest, has *recorded.Memory, more re
 	return nil
 }
 
-// fitToBudget returns how much of the budget a request takes, or a TooLargeError.
-func (c *Catalog) fitToBudget(r readRequest, needs recorded.Memory) (recorded.Memory, error) {
-	budget := c.config.Budget
-	if needs.Reading > budget && !r.mayExceed {
-		return needs, &TooLargeError{needs.Reading, budget, c.config.InBrowser}
+// fitToLimit returns how much of the budget a request takes, or a TooLargeError.
+func (c *Catalog) fitToLimit(r readRequest, needs recorded.Memory) (recorded.Memory, error) {
+	limit := c.config.MaxBytes
+	if needs.Reading > limit && !r.mayExceed {
+		return needs, &TooLargeError{needs.Reading, limit, c.config.InBrowser}
 	}
-	return recorded.Memory{Reading: min(needs.Reading, budget), Kept: min(needs.Kept, budget)}, nil
+	return recorded.Memory{Reading: min(needs.Reading, limit), Kept: min(needs.Kept, limit)}, nil
 }
 
 // convertFiles converts between the files of packages store and recorded.

@@ -3,8 +3,8 @@ package classroom
 // Dismiss ends the class for its students, or resumes it. Only the presenter can do that. The room keeps its step,
 // its seats and its votes, so that nothing is lost if the presenter clicks by mistake.
 func (s *Seat) Dismiss(isDismissed bool) {
-	r := s.room
-	r.runInRoom(func() {
+	r := s.classroom
+	r.runInClassroom(func() {
 		if !r.seats[s] || r.current.Dismissed == isDismissed {
 			return
 		}
@@ -12,7 +12,7 @@ func (s *Seat) Dismiss(isDismissed bool) {
 		now.Dismissed = isDismissed
 		if err := r.commitState(now); err != nil {
 			if !r.catchUpOnConflict(err) {
-				r.rooms.log.Error("a class is not ended or resumed", "err", err)
+				r.registry.log.Error("a class is not ended or resumed", "err", err)
 			}
 			s.Dismissals.Put(r.dismissalMessage(r.current.Dismissed != isDismissed))
 			return
@@ -22,7 +22,7 @@ func (s *Seat) Dismiss(isDismissed bool) {
 }
 
 // broadcastDismissal tells every page at this server whether the class is dismissed.
-func (r *room) broadcastDismissal() {
+func (r *classroom) broadcastDismissal() {
 	message := r.dismissalMessage(false)
 	for s := range r.seats {
 		s.Dismissals.Put(message)
@@ -30,6 +30,6 @@ func (r *room) broadcastDismissal() {
 }
 
 // dismissalMessage says whether the class is dismissed. hasFailed means that the presenter could not change that.
-func (r *room) dismissalMessage(hasFailed bool) []byte {
-	return encodeRoomMessage(roomHeader{Dismissed: &r.current.Dismissed, Away: hasFailed}, Page{})
+func (r *classroom) dismissalMessage(hasFailed bool) []byte {
+	return encodeClassroomMessage(classroomHeader{Dismissed: &r.current.Dismissed, Away: hasFailed}, Page{})
 }

@@ -23,7 +23,7 @@ func TestStepIsSentAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var searched atomic.Value // the address that has its result
 		results := make(chan bool)
-		c := &class{t: t, rooms: classroom.New(kept, func(_, address string, _ bool) classroom.Page {
+		c := &class{t: t, registry: classroom.New(kept, func(_, address string, _ bool) classroom.Page {
 			p := classroom.Page{Address: address, URL: "/base" + address, HTML: []byte("page of " + address)}
 			if searched.Load() != address {
 				p.HTML = []byte("pending")
@@ -37,8 +37,8 @@ func TestStepIsSentAgain(t *testing.T) {
 			}
 			return p
 		}, slog.New(slog.DiscardHandler))}
-		defer c.rooms.Close()
-		if c.code, c.secret, err = c.rooms.Create("/s/0"); err != nil {
+		defer c.registry.Close()
+		if c.code, c.secret, err = c.registry.Create("/s/0"); err != nil {
 			t.Fatal(err)
 		}
 		c.presenter = c.join(classroom.Visitor{Secret: c.secret, Seen: 1})

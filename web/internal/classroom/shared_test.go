@@ -35,11 +35,11 @@ func inTwoServers(t *testing.T) *servers {
 		c.t = t
 		c.open(kept)
 		t.Cleanup(func() {
-			c.rooms.Close()
+			c.registry.Close()
 			kept.Close()
 		})
 	}
-	code, secret, err := s.one.rooms.Create("/s/0")
+	code, secret, err := s.one.registry.Create("/s/0")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,22 +95,22 @@ func TestTwoServers(t *testing.T) {
 	await(t, "the class is there, too", follower.Steps, shows("/s/2"))
 
 	// The room is taken over at the other server.
-	token, err := s.one.rooms.Offer(s.one.code, s.one.secret)
+	token, err := s.one.registry.Offer(s.one.code, s.one.secret)
 	if err != nil {
 		t.Fatal(err)
 	}
-	secret, err := s.two.rooms.Take(s.two.code, token)
+	secret, err := s.two.registry.Take(s.two.code, token)
 	if err != nil {
 		t.Fatal(err)
 	}
 	await(t, "somebody else presents", s.presenter.Tallies, func(h heard) bool { return h.Room.Taken })
-	if _, err := s.one.rooms.Take(s.one.code, token); !errors.Is(err, classroom.ErrRefused) {
+	if _, err := s.one.registry.Take(s.one.code, token); !errors.Is(err, classroom.ErrRefused) {
 		t.Errorf("the room is taken over twice: %v", err)
 	}
 	next := s.one.join(classroom.Visitor{Secret: secret, Seen: 3})
 	next.Step(3, "/s/3")
 	await(t, "the new presenter leads", follower.Steps, shows("/s/3"))
-	if now, err := s.two.rooms.Lookup(s.two.code); err != nil || now.Revision != 4 {
+	if now, err := s.two.registry.Lookup(s.two.code); err != nil || now.Revision != 4 {
 		t.Errorf("the room is %+v, %v, want revision 4", now, err)
 	}
 }
@@ -147,7 +147,7 @@ func TestStoreAway(t *testing.T) {
 	s.nats.Stop()
 	s.presenter.Step(1, "/s/1")
 	await(t, "nobody sees the step", s.presenter.Steps, func(h heard) bool { return h.Room.Away && h.Room.Revision == 1 })
-	if now, err := s.two.rooms.Lookup(s.two.code); err != nil || now.Address != "/s/0" {
+	if now, err := s.two.registry.Lookup(s.two.code); err != nil || now.Address != "/s/0" {
 		t.Errorf("a reload gives %+v, %v, want the address /s/0", now, err)
 	}
 	s.nats.Again()
@@ -164,7 +164,7 @@ func TestDismissalReachesOtherServers(t *testing.T) {
 	await(t, "one follows elsewhere", s.presenter.Tallies, func(h heard) bool { return h.Room.Followers == 1 })
 	s.presenter.Dismiss(true)
 	await(t, "the class has ended", follower.Dismissals, func(h heard) bool { return h.dismissal() == "true" })
-	if now, err := s.two.rooms.Lookup(s.two.code); err != nil || !now.Dismissed {
+	if now, err := s.two.registry.Lookup(s.two.code); err != nil || !now.Dismissed {
 		t.Errorf("a reload gives %+v, %v, want a dismissed room", now, err)
 	}
 	s.presenter.Dismiss(false)

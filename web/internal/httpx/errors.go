@@ -23,12 +23,12 @@ import (
 type Error struct {
 	status            int
 	heading, sentence string
-	ways              []page.NavLink
+	links             []page.NavLink
 }
 
 // NewError returns an error whose page has a heading, a sentence and links to go on with.
-func NewError(status int, heading, sentence string, ways ...page.NavLink) *Error {
-	return &Error{status, heading, sentence, ways}
+func NewError(status int, heading, sentence string, links ...page.NavLink) *Error {
+	return &Error{status, heading, sentence, links}
 }
 
 func (e *Error) Error() string { return e.sentence }
@@ -103,7 +103,7 @@ func (e *Env) Fail(w http.ResponseWriter, r *http.Request, err error) {
 		e.SendJSON(w, r, p.status, nil, err)
 		return
 	}
-	problem := e.newProblem(r, p.status, p.heading, p.sentence, p.ways)
+	problem := e.newProblem(r, p.status, p.heading, p.sentence, p.links)
 	if retry, ok := errors.AsType[retryError](err); ok {
 		problem.Retry = page.LinkForm(e.Path("/open"), retry.typed)
 	}
@@ -125,7 +125,7 @@ func (e *Env) toHTTPError(err error) *Error {
 	p := addressErrors[f.Kind]
 	p.sentence = f.Sentence
 	if f.Scenario != nil {
-		p.ways = e.restartLinks(f.Scenario)
+		p.links = e.restartLinks(f.Scenario)
 	}
 	return &p
 }
@@ -136,14 +136,14 @@ func (e *Env) restartLinks(sc *engine.Scenario) []page.NavLink {
 }
 
 // RenderProblem responds with a page that says what is wrong and how to go on.
-func (e *Env) RenderProblem(w http.ResponseWriter, r *http.Request, status int, heading, sentence string, ways ...page.NavLink) {
-	e.Render(w, r, status, page.ProblemPage(e.newProblem(r, status, heading, sentence, ways)))
+func (e *Env) RenderProblem(w http.ResponseWriter, r *http.Request, status int, heading, sentence string, links ...page.NavLink) {
+	e.Render(w, r, status, page.ProblemPage(e.newProblem(r, status, heading, sentence, links)))
 }
 
-func (e *Env) newProblem(r *http.Request, status int, heading, sentence string, ways []page.NavLink) page.Problem {
+func (e *Env) newProblem(r *http.Request, status int, heading, sentence string, links []page.NavLink) page.Problem {
 	p := page.Problem{
 		Frame: e.Frame(heading+" · Interleave", "pages.css"), Heading: heading, Sentence: sentence,
-		Ways: append(slices.Clip(ways), page.NavLink{Label: "All reports", Href: e.Path("/")}), // requests may share ways
+		Links: append(slices.Clip(links), page.NavLink{Label: "All reports", Href: e.Path("/")}), // requests may share ways
 	}
 	if status == http.StatusOK {
 		p.Here = e.PrintedURL(r, e.Path(r.URL.RequestURI()))
@@ -200,14 +200,14 @@ func (e *Env) MethodNotAllowed(w http.ResponseWriter, r *http.Request) {
 func (e *Env) renderMissingUpload(w http.ResponseWriter, r *http.Request) {
 	then := e.Path("") + "/" + strings.TrimPrefix(strings.TrimPrefix(r.URL.RequestURI(), e.Path("")), "/")
 	sentence := "The link is right, and the file of its run is on another server."
-	var ways []page.NavLink
+	var links []page.NavLink
 	if e.AcceptsFiles(r) {
 		sentence = "The link is right. Open the file here, and you see the same step."
-		ways = append(ways, page.NavLink{Label: "Open the file", Href: e.Path("/import?" + url.Values{"then": {then}}.Encode())})
+		links = append(links, page.NavLink{Label: "Open the file", Href: e.Path("/import?" + url.Values{"then": {then}}.Encode())})
 	}
 	heading := "This server does not have the file"
 	if e.IsStatic() {
 		heading = "This site does not have the file"
 	}
-	e.RenderProblem(w, r, http.StatusNotFound, heading, sentence, ways...)
+	e.RenderProblem(w, r, http.StatusNotFound, heading, sentence, links...)
 }

@@ -32,14 +32,14 @@ func (e *Env) Recover(next http.Handler) http.Handler {
 					"This is a mistake in Interleave. The log of the server says more.")
 				return
 			}
-			var ways []page.NavLink
+			var links []page.NavLink
 			if sc := e.RouteScenario(r); sc != nil {
 				f.In(sc.ID)
-				ways = e.restartLinks(sc)
+				links = e.restartLinks(sc)
 			}
 			e.Failures.Record(f)
 			sentence := sentences.Sentence(f.Error()) + " This is a mistake in the model. The log of the server says more."
-			e.RenderProblem(w, r, http.StatusInternalServerError, "This state cannot be shown", sentence, ways...)
+			e.RenderProblem(w, r, http.StatusInternalServerError, "This state cannot be shown", sentence, links...)
 		}()
 		next.ServeHTTP(w, r)
 	})

@@ -33,25 +33,25 @@ func (e *Env) NoStoreError(heading string) error {
 
 // StoreError returns the error page for a failure of the store. It logs the cause, unless the
 // store does.
-func (e *Env) StoreError(w http.ResponseWriter, heading string, err error, ways ...page.NavLink) error {
+func (e *Env) StoreError(w http.ResponseWriter, heading string, err error, links ...page.NavLink) error {
 	const long = " Long links still work."
 	if invalid, ok := errors.AsType[store.Invalid](err); ok {
-		return NewError(http.StatusBadRequest, "This short link cannot be made", sentences.Sentence(invalid.Error()), ways...)
+		return NewError(http.StatusBadRequest, "This short link cannot be made", sentences.Sentence(invalid.Error()), links...)
 	}
 	if errors.Is(err, store.ErrAway) {
 		w.Header().Set("Retry-After", "5")
-		return NewError(http.StatusServiceUnavailable, heading, "This server cannot reach its store. Try again in a moment. Long links still work.", ways...)
+		return NewError(http.StatusServiceUnavailable, heading, "This server cannot reach its store. Try again in a moment. Long links still work.", links...)
 	}
 	e.Log.Error("the store failed", "page", heading, "err", err)
 	switch {
 	case errors.Is(err, store.ErrFull):
-		return NewError(http.StatusInsufficientStorage, heading, sentences.Sentence(err.Error()), ways...)
+		return NewError(http.StatusInsufficientStorage, heading, sentences.Sentence(err.Error()), links...)
 	case errors.Is(err, store.ErrDiskFull):
-		return NewError(http.StatusInsufficientStorage, heading, "The disk of this server is full."+long, ways...)
+		return NewError(http.StatusInsufficientStorage, heading, "The disk of this server is full."+long, links...)
 	case errors.Is(err, store.ErrReplaced):
-		return NewError(http.StatusServiceUnavailable, heading, "Somebody removed or replaced the file in which this server stores links. It has to be started again."+long, ways...)
+		return NewError(http.StatusServiceUnavailable, heading, "Somebody removed or replaced the file in which this server stores links. It has to be started again."+long, links...)
 	}
-	return NewError(http.StatusInternalServerError, heading, "The log of the server says why."+long, ways...)
+	return NewError(http.StatusInternalServerError, heading, "The log of the server says why."+long, links...)
 }
 
 // ShortLinkForm returns the form of the Share menu that creates a short link.

@@ -28,7 +28,7 @@ func TestFrozenFollower(t *testing.T) {
 	said := make(chan string, 1)
 	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		name := r.URL.RawQuery
-		s.Serve(w, r, Subscription{Steps: steps[name], OnMessage: func(room json.RawMessage) { said <- string(room) }})
+		s.Serve(w, r, Subscription{Steps: steps[name], OnMessage: func(classroom json.RawMessage) { said <- string(classroom) }})
 		gone <- name
 	}))
 	server.Config.ConnContext = func(ctx context.Context, c net.Conn) context.Context {
@@ -78,7 +78,7 @@ func TestFrozenFollower(t *testing.T) {
 
 // A page in a room gets a heartbeat when there is nothing else to send, so that it can notice a lost
 // connection. Other pages send requests, and need no heartbeat.
-func TestHeartbeatInRoom(t *testing.T) {
+func TestHeartbeatInClassroom(t *testing.T) {
 	l := defaultLimits()
 	l.ping = 10 * time.Millisecond
 	s := New(echo, "", nil, DefaultMaxSockets, slog.New(slog.DiscardHandler))

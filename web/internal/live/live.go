@@ -253,8 +253,8 @@ type request struct {
 	URL string `json:"url"`
 	// Closed has the IDs of the tabs and menus that the answer may leave out.
 	Closed []string `json:"closed"`
-	// Room is a message to the page's room. A request with one has no address.
-	Room json.RawMessage `json:"room"`
+	// Classroom is a message to the page's room. A request with one has no address.
+	Classroom json.RawMessage `json:"room"`
 }
 
 type closedKey struct{}
@@ -284,8 +284,8 @@ func readLoop(ctx context.Context, p *socket, requests chan<- request) {
 		}
 		var q request
 		isJSON := kind == websocket.MessageText && json.Unmarshal(text, &q) == nil
-		isForRoom := q.Room != nil && p.subscription.OnMessage != nil
-		if !isJSON || q.URL == "" && !isForRoom {
+		isForClassroom := q.Classroom != nil && p.subscription.OnMessage != nil
+		if !isJSON || q.URL == "" && !isForClassroom {
 			p.ws.Close(websocket.StatusUnsupportedData, `a message is {"id":1,"url":"/s/…"}`)
 			return
 		}
@@ -305,7 +305,7 @@ func readLoop(ctx context.Context, p *socket, requests chan<- request) {
 func (s *Sockets) answerLoop(ctx context.Context, p *socket, requests <-chan request) {
 	for q := range requests {
 		if q.URL == "" {
-			p.subscription.OnMessage(q.Room)
+			p.subscription.OnMessage(q.Classroom)
 		} else if ctx.Err() == nil {
 			a := s.respond(context.WithValue(ctx, closedKey{}, q.Closed), p.page, q.URL)
 			p.replies.Put(p.encode(responseHeader{q.ID, a.URL, a.Status, s.build}, a.HTML))

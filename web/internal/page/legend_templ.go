@@ -11,8 +11,8 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "interleave/engine/render/diagram"
 
-// stageLegend explains the marks of the stage and the timeline. No mark depends on its colour alone.
-func stageLegend() templ.Component {
+// diagramLegend explains the marks of the stage and the timeline. No mark depends on its colour alone.
+func diagramLegend() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -207,7 +207,7 @@ func MarksHelp() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = stageLegend().Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = diagramLegend().Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

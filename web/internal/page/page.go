@@ -46,7 +46,7 @@ type Problem struct {
 	Heading  string
 	Sentence string
 	Address  string          // what was asked for; shown as text
-	Ways     []NavLink       // where to go from here
+	Links    []NavLink       // where to go from here
 	Retry    templ.Component // a form to try again; may be nil
 }
 

@@ -14,10 +14,10 @@ type Section string
 
 // The sections, by their labels in the bar.
 const (
-	SectionStep   Section = "Run"
-	SectionWalk   Section = "Walkthrough"
-	SectionCheck  Section = "Check"
-	SectionReport Section = "Report"
+	SectionStep        Section = "Run"
+	SectionWalkthrough Section = "Walkthrough"
+	SectionCheck       Section = "Check"
+	SectionReport      Section = "Report"
 )
 
 // Report names a report or an opened file, and links to its sections.

@@ -29,7 +29,7 @@ const writtenPolicy = ContentPolicy + " viz-worker"
 // Subject holds what an entry page shows about a link before the engine has arrived.
 type Subject struct {
 	Issue, Title, Impact string
-	Ways                 []NavLink // to pages that need no engine
+	Links                []NavLink // to pages that need no engine
 }
 
 // MarkLinked marks a prerendered page as rendered for its whole link, including the query. The page's scripts read

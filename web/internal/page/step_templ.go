@@ -71,7 +71,7 @@ func StepDocument(f Frame) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = stageLegend().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = diagramLegend().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

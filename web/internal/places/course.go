@@ -45,15 +45,15 @@ func ClosingChallenge(p *Places, s *engine.Scenario) (c engine.Posed, ok bool) {
 	return c, ok
 }
 
-// LinkAfterLesson returns the link to the lesson that follows the lesson about s. After the last lesson, it leads to
+// LinkAfterWalkthrough returns the link to the lesson that follows the lesson about s. After the last lesson, it leads to
 // the list of all. It is the zero link if s has no lesson, or if the course has no other.
-func LinkAfterLesson(p *Places, s *engine.Scenario) page.NavLink {
-	i := slices.IndexFunc(p.course, func(l walkthrough.Lesson) bool { return l.First.Scenario == s && !l.IsPrimer })
+func LinkAfterWalkthrough(p *Places, s *engine.Scenario) page.NavLink {
+	i := slices.IndexFunc(p.course, func(l walkthrough.CoursePart) bool { return l.First.Scenario == s && !l.IsPrimer })
 	if i < 0 || len(p.course) == 1 {
 		return page.NavLink{}
 	}
 	if i+1 == len(p.course) {
-		return page.NavLink{Label: "All walkthroughs", Href: p.Path(LessonsPath)}
+		return page.NavLink{Label: "All walkthroughs", Href: p.Path(WalkthroughsPath)}
 	}
 	return page.NavLink{Label: "Next walkthrough", Href: p.Path(p.course[i+1].First.String())}
 }
@@ -70,8 +70,8 @@ func NextBug(p *Places, s *engine.Scenario) string {
 	return ""
 }
 
-// LessonsPath is the route of the list of lessons.
-const LessonsPath = "/lessons"
+// WalkthroughsPath is the route of the list of lessons.
+const WalkthroughsPath = "/lessons"
 
 // pinnedParts says in which part of Ozone the bug of a report happens.
 var pinnedParts = map[string]string{
@@ -83,7 +83,7 @@ var pinnedParts = map[string]string{
 }
 
 // Course returns the [walk.Course] of the reports. Callers must not modify it.
-func Course(p *Places) []walkthrough.Lesson { return p.course }
+func Course(p *Places) []walkthrough.CoursePart { return p.course }
 
 // MapPins returns the lessons of the course that are on the map of Ozone, in their order.
 func MapPins(p *Places) (pins []page.MapPin) {
@@ -97,11 +97,11 @@ func MapPins(p *Places) (pins []page.MapPin) {
 	return pins
 }
 
-// LessonsLink returns the link from a lesson to the list of all lessons. If the lesson has a pin on the map
+// WalkthroughsLink returns the link from a lesson to the list of all lessons. If the lesson has a pin on the map
 // of Ozone, the link marks that pin.
-func LessonsLink(p *Places, l walkthrough.Lesson) page.NavLink {
+func WalkthroughsLink(p *Places, l walkthrough.CoursePart) page.NavLink {
 	if id := l.First.Scenario.ID; pinnedParts[id] != "" && !l.IsPrimer {
-		return page.NavLink{Label: "Map of Ozone and all walkthroughs", Href: p.Path(LessonsPath) + "#" + id}
+		return page.NavLink{Label: "Map of Ozone and all walkthroughs", Href: p.Path(WalkthroughsPath) + "#" + id}
 	}
-	return page.NavLink{Label: "All walkthroughs", Href: p.Path(LessonsPath)}
+	return page.NavLink{Label: "All walkthroughs", Href: p.Path(WalkthroughsPath)}
 }

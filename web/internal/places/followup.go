@@ -75,9 +75,9 @@ func (f *FollowUp) replay(s *engine.Scenario, lines []string) error {
 	without := engine.Replay(own.Machine(), events)
 	with := engine.Replay(changed.Machine(), events)
 	switch {
-	case fix.Breaks(without, preset.Headline) != fix.Yes:
+	case fix.Violates(without, preset.Headline) != fix.Yes:
 		return errors.New("its preset does not violate the property")
-	case fix.Breaks(with, preset.Headline) == fix.Yes:
+	case fix.Violates(with, preset.Headline) == fix.Yes:
 		return errors.New("that version violates the property too")
 	}
 	f.Preset = preset.Name

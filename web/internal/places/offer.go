@@ -77,7 +77,7 @@ func preventsFailure(run *analysis.Result) bool {
 	if run.Extended.Marks.Failure >= 0 {
 		return false
 	}
-	unpatched := run.UnderRole(engine.SetupShipped)
+	unpatched := run.UnderRole(engine.SetupUnpatched)
 	return unpatched != nil && unpatched.Extended.Marks.Failure >= 0
 }
 

@@ -3,8 +3,8 @@ package replays
 // NewWithLimit returns a cache with room for a number of steps.
 func NewWithLimit(steps int) *Cache { return newCacheWithStepLimit(steps) }
 
-// Forecast and SearchForecast let tests reach the cache behind a [Source].
+// Forecast and SearchExtendedRun let tests reach the cache behind a [Source].
 var (
-	Forecast       = (*Cache).knownForecast
-	SearchForecast = (*Cache).searchForecast
+	Extended          = (*Cache).knownExtendedRun
+	SearchExtendedRun = (*Cache).searchExtendedRun
 )

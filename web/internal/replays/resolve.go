@@ -15,6 +15,6 @@ func (c *Cache) Resolve(a address.Address) resolve.Run {
 }
 
 func (c *Cache) strips(a address.Address, run *analysis.ExtendedRun, compute func() []reorder.Strip) []reorder.Strip {
-	subject := Subject{Setup: a.Setup, Forecast: run, Topic: fmt.Sprint("strips ", a.Step)}
+	subject := Subject{Setup: a.Setup, Extended: run, Topic: fmt.Sprint("strips ", a.Step)}
 	return Summary(c, subject, a.Schedule, compute)
 }

@@ -8,8 +8,8 @@ import (
 	"interleave/web/internal/searches"
 )
 
-// maxSightings is the number of states for which the result of LookAhead is cached. Each takes a few hundred bytes.
-const maxSightings = 8192
+// maxOutlooks is the number of states for which the result of LookAhead is cached. Each takes a few hundred bytes.
+const maxOutlooks = 8192
 
 // Source is the [analysis.Source] of one request. It is not safe for concurrent use.
 type Source struct {
@@ -39,7 +39,7 @@ func (s *Source) Replay(setup engine.Setup, schedule engine.Schedule) engine.Tra
 
 // Extend implements [analysis.Source].
 func (s *Source) Extend(setup engine.Setup, schedule engine.Schedule) *analysis.ExtendedRun {
-	return s.cache.knownForecast(setup, schedule)
+	return s.cache.knownExtendedRun(setup, schedule)
 }
 
 // Decide implements [analysis.Source].
@@ -47,7 +47,7 @@ func (s *Source) Decide(f *analysis.ExtendedRun) *analysis.ExtendedRun {
 	if !s.maySearch() {
 		return f
 	}
-	searched, err := s.cache.searchForecast(s.ctx, s.mode, f.Setup, f.Schedule[:f.Own])
+	searched, err := s.cache.searchExtendedRun(s.ctx, s.mode, f.Setup, f.Schedule[:f.Own])
 	s.err = err
 	if err != nil {
 		return f
@@ -57,9 +57,9 @@ func (s *Source) Decide(f *analysis.ExtendedRun) *analysis.ExtendedRun {
 
 // LookAhead implements [analysis.Source].
 func (s *Source) LookAhead(l analysis.OutlookQuery) (seen *analysis.OutlookResult) {
-	if seen, ok := s.cache.sightings.Peek(l); ok || !s.maySearch() {
+	if seen, ok := s.cache.outlooks.Peek(l); ok || !s.maySearch() {
 		return seen
 	}
-	seen, s.err = s.cache.sightings.Get(s.ctx, s.mode, l, l.Search)
+	seen, s.err = s.cache.outlooks.Get(s.ctx, s.mode, l, l.Search)
 	return seen
 }

@@ -14,7 +14,7 @@ const maxSummaries = 16
 // Subject says what a summary is about.
 type Subject struct {
 	Setup    engine.Setup
-	Forecast *analysis.ExtendedRun // nil for an opened file
+	Extended *analysis.ExtendedRun // nil for an opened file
 	Topic    string
 }
 
@@ -32,7 +32,7 @@ type summary struct {
 func Summary[T any](r *Cache, about Subject, schedule engine.Schedule, compute func() T) T {
 	run := about.Setup.Scenario().Run
 	isRecordedRun := len(run) > 0 && len(run) == len(schedule) && &run[0] == &schedule[0]
-	if about.Forecast == nil && !isRecordedRun {
+	if about.Extended == nil && !isRecordedRun {
 		return compute()
 	}
 	s := r.summaryOf(about, (*T)(nil))

@@ -27,16 +27,16 @@ func (s *Source) Violation(setup engine.Setup, property string) (events engine.S
 	isInvariant := func(v engine.Verdict) bool {
 		return v.Property == property && v.Kind == engine.KindAlways && v.Outcome != engine.Broken
 	}
-	rule := slices.IndexFunc(start.Steps[0].Verdicts, isInvariant)
-	if rule < 0 || !s.maySearch() {
+	name := slices.IndexFunc(start.Steps[0].Verdicts, isInvariant)
+	if name < 0 || !s.maySearch() {
 		return nil
 	}
 	search := func(ctx context.Context) (engine.Schedule, error) {
-		var found explore.HarmResult
+		var found explore.FailureResult
 		var err error
-		query := explore.HarmQuery{From: start.Steps[0].State, Rules: []int{rule}, MaxStates: maxViolationStates}
-		_ = engine.Contain(func() { found, err = explore.FindHarm(ctx, start.Machine, query) }) // the outlook reports a panic
-		return found.Way, err
+		query := explore.FailureQuery{From: start.Steps[0].State, Properties: []int{name}, MaxStates: maxViolationStates}
+		_ = engine.Contain(func() { found, err = explore.FindFailure(ctx, start.Machine, query) }) // the outlook reports a panic
+		return found.Counterexample, err
 	}
 	events, s.err = s.cache.violations.Get(s.ctx, s.mode, invariant{setup, property}, search)
 	return events

@@ -208,7 +208,7 @@ func (p *Pool) checkClaim(ctx context.Context, k Key) claims.Row {
 	row.Err = err
 	_ = engine.Contain(func() { // the link then keeps its step, and that page reports the panic
 		row.Seen.At = beforeSkippedSteps(row.Seen.At)
-		row.Counter.At = beforeSkippedSteps(row.Counter.At)
+		row.Control.At = beforeSkippedSteps(row.Control.At)
 	})
 	return row
 }

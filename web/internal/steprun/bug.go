@@ -27,7 +27,7 @@ func SearchStart(run *analysis.Result) (own analysis.VersionResult, others []ana
 // FindsNoBug reports whether a finished search of the unpatched code has not found the bug in the settings of a run,
 // and the run has no failure of its own to tell. It also returns the boxes of that search: see [SearchStart].
 func FindsNoBug(run *analysis.Result) (box analysis.VersionResult, others []analysis.VersionResult, ok bool) {
-	unpatched := run.UnderRole(engine.SetupShipped)
+	unpatched := run.UnderRole(engine.SetupUnpatched)
 	if unpatched == nil {
 		unpatched = run // the report has only one version
 	}

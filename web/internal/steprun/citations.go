@@ -27,7 +27,7 @@ func (r *Run) Citations() []places.Citation {
 }
 
 func (r *Run) findCitations() []places.Citation {
-	if r.citations == nil || !r.Offers(WithAccount|WithFuture) {
+	if r.citations == nil || !r.Offers(WithResult|WithFuture) {
 		return nil
 	}
 	if r.addr.Compares() || r.addr.Look.Found || r.isMenuRun() {
@@ -65,14 +65,14 @@ func (r *Run) onlySkipsUntil(step int) bool {
 	if step < r.addr.Step {
 		return false
 	}
-	between := r.account.Extended.Trace.Steps[r.addr.Step+1 : step+1]
+	between := r.result.Extended.Trace.Steps[r.addr.Step+1 : step+1]
 	return !slices.ContainsFunc(between, engine.Step.Happened)
 }
 
 // isMenuRun reports whether r is a preset or its tail, in the preset's settings or in those that the menu offers.
 func (r *Run) isMenuRun() bool {
 	preset, ok := r.MatchingPreset()
-	if !ok || !IsReadyMade(r.account) {
+	if !ok || !IsReadyMade(r.result) {
 		return false
 	}
 	own, _, _ := r.addr.Scenario.Preset(preset.Name)

@@ -1,7 +1,7 @@
 // Package steprun replays and judges the run that a step page shows, and decides where Next leads. It draws no part of
 // the screen itself: each part reads a [Run].
 //
-// Begin with [Inputs.Run]. kind.go lists what each kind of page offers, and [Continuation] has the rule for Next.
+// Begin with [Inputs.Run]. kind.go lists what each kind of page offers, and [NextStep] has the rule for Next.
 //
 // The comments here and in the parts use these words:
 //

@@ -10,30 +10,30 @@ import (
 // Analysis returns the violations of r's own steps. Every kind of page has it.
 func (r *Run) Analysis() *analysis.Run { return r.analysis }
 
-// Account returns all that is known about r. It is nil unless the page offers [WithAccount].
-func (r *Run) Account() *analysis.Result { return r.account }
+// Result returns all that is known about r. It is nil unless the page offers [WithResult].
+func (r *Run) Result() *analysis.Result { return r.result }
 
-// OwnForecast returns r with its tail, even if Next follows a counterexample: see [Run.Ahead]. It is nil if r has no
+// OwnExtendedRun returns r with its tail, even if Next follows a counterexample: see [Run.Ahead]. It is nil if r has no
 // account.
-func (r *Run) OwnForecast() *analysis.ExtendedRun { return r.forecast }
+func (r *Run) OwnExtendedRun() *analysis.ExtendedRun { return r.extended }
 
 // Verdict returns the box of each version. It is nil unless the page offers [WithVerdict].
 func (r *Run) Verdict() *verdict.Verdict { return r.verdict }
 
 // HasFailed reports whether r has had a failure by the step shown.
 func (r *Run) HasFailed() bool {
-	return 0 <= r.forecast.Marks.Failure && r.forecast.Marks.Failure <= r.addr.Step
+	return 0 <= r.extended.Marks.Failure && r.extended.Marks.Failure <= r.addr.Step
 }
 
 // EndsPatchedRun reports whether the step shown is the last one of a run in which a patch has acted.
 func (r *Run) EndsPatchedRun() bool {
-	return r.addr.Step == r.forecast.Trace.Len() && r.forecast.Marks.Acts >= 0
+	return r.addr.Step == r.extended.Trace.Len() && r.extended.Marks.Acts >= 0
 }
 
 // EndsApart reports whether the step shown is the end of a patched run whose replicas stay different through no
 // fault of the code, for example because their data is lost.
 func (r *Run) EndsApart() bool {
-	f := r.forecast
+	f := r.extended
 	n := r.addr.Step
 	patched, _ := compare.WithRole(r.setup, engine.SetupPatched)
 	hasComeToRest := n > 0 && n == f.Trace.Len() && f.Stop == analysis.AtRest
@@ -48,9 +48,9 @@ func (r *Run) FirstViolationStep() int {
 	return -1
 }
 
-// BreaksRule reports whether step n breaks a promised rule that held before. The timeline asks
+// ViolatesProperty reports whether step n breaks a promised rule that held before. The timeline asks
 // that of every step, so it allocates nothing.
-func (r *Run) BreaksRule(n int) bool {
+func (r *Run) ViolatesProperty(n int) bool {
 	verdicts := r.trace.Steps[n].Verdicts
 	for i := range verdicts {
 		if verdicts[i].Defect() && (n == 0 || r.trace.Steps[n-1].Verdicts[i].Outcome != engine.Broken) {
@@ -63,10 +63,10 @@ func (r *Run) BreaksRule(n int) bool {
 // Outlook returns whether harm can still happen after the step shown. It returns nil if the step
 // has no outlook, for an opened file, and in a challenge.
 func (r *Run) Outlook() *analysis.Outlook {
-	if !r.Offers(WithAccount | WithFuture) {
+	if !r.Offers(WithResult | WithFuture) {
 		return nil
 	}
-	o := r.account.Outlook()
+	o := r.result.Outlook()
 	if o != nil && o.Panic != nil {
 		r.onPanic(o.Panic)
 	}

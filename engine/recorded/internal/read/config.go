@@ -134,10 +134,10 @@ func keepIfAny(all []config, fits func(config) bool) []config {
 // DescribeUnclearConfig returns a notice if the .cfg files give the violated property different definitions, or nil.
 // t may be nil.
 func (s Specs) DescribeUnclearConfig(t *Run) []string {
-	if len(s.configs) < 2 || t == nil || t.Finding.Rule == "" || !s.followProperties(t).isUnclear {
+	if len(s.configs) < 2 || t == nil || t.Finding.Property == "" || !s.followProperties(t).isUnclear {
 		return nil
 	}
-	return []string{"The .cfg files give " + t.Finding.Rule + " different definitions, so none is shown. Open the trace with only the .cfg file of its run."}
+	return []string{"The .cfg files give " + t.Finding.Property + " different definitions, so none is shown. Open the trace with only the .cfg file of its run."}
 }
 
 // withoutConfigs returns the files that are not named like a configuration.

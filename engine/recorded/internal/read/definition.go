@@ -39,7 +39,7 @@ var (
 // DefinitionOfProperty returns the definition of the property that a trace violates, or nil if the
 // specifications lack it, or the .cfg files disagree about it. If the trace violates several, it has the text of each.
 func (s Specs) DefinitionOfProperty(t *Run) *engine.Definition {
-	if t == nil || t.Finding.Rule == "" || !t.HasViolation() {
+	if t == nil || t.Finding.Property == "" || !t.HasViolation() {
 		return nil
 	}
 	w := s.followProperties(t)

@@ -45,17 +45,17 @@ func (t *Run) ViolatesAction() bool {
 
 // PropertyName returns the name of the violated property, or "" if the file has none.
 func (t *Run) PropertyName() string {
-	if strings.HasPrefix(t.Finding.Rule, "line ") { // TLC gives the place of a property that has no name
+	if strings.HasPrefix(t.Finding.Property, "line ") { // TLC gives the place of a property that has no name
 		return ""
 	}
-	return t.Finding.Rule
+	return t.Finding.Property
 }
 
 func (t *Run) unnamedActionProperty() string {
-	if t.Finding.Rule == "" {
+	if t.Finding.Property == "" {
 		return "an action property"
 	}
-	return "the action property at " + t.Finding.Rule
+	return "the action property at " + t.Finding.Property
 }
 
 func (t *Run) invariantViolationSentence(step int) string {
@@ -74,10 +74,10 @@ func (t *Run) invariantViolationSentence(step int) string {
 
 // InvariantName returns the subject of a sentence about the violated invariant: "Invariant Safe", or "An invariant".
 func (t *Run) InvariantName() string {
-	if t.Finding.Rule == "" {
+	if t.Finding.Property == "" {
 		return "An invariant"
 	}
-	return "Invariant " + t.Finding.Rule
+	return "Invariant " + t.Finding.Property
 }
 
 // truncatedTraceSentence returns a sentence on the finding of a truncated trace, without blaming
@@ -87,8 +87,8 @@ func (t *Run) truncatedTraceSentence() string {
 	case Invariant:
 		return t.InvariantName() + " is violated there or later."
 	case Property:
-		if t.Finding.Rule != "" {
-			return "The whole run violates " + t.Finding.Rule + "."
+		if t.Finding.Property != "" {
+			return "The whole run violates " + t.Finding.Property + "."
 		}
 		return "The whole run violates a property."
 	case Deadlock:
@@ -114,10 +114,10 @@ func (t *Run) endSentence() string {
 }
 
 func (t *Run) temporalViolationSentence() string {
-	if t.Finding.Rule == "" {
+	if t.Finding.Property == "" {
 		return "That violates a temporal property."
 	}
-	return "That violates " + t.Finding.Rule + "."
+	return "That violates " + t.Finding.Property + "."
 }
 
 // FailsAt reports whether a state is the one that violates the property. A loop has no such state, and a file that is
@@ -130,8 +130,8 @@ func (t *Run) FailsAt(state int) bool {
 // PropertyTitle returns the name of the violated property, or a description if the file does not name it.
 func (t *Run) PropertyTitle() string {
 	switch {
-	case t.Finding.Rule != "":
-		return t.Finding.Rule
+	case t.Finding.Property != "":
+		return t.Finding.Property
 	case t.Finding.Kind == Deadlock:
 		return "Something can always happen"
 	case t.Finding.Kind == Error:
@@ -142,9 +142,9 @@ func (t *Run) PropertyTitle() string {
 
 // Finding holds the checker's verdict on a run.
 type Finding struct {
-	Kind Kind
-	Rule string // name of the violated property; empty: the file does not say
-	Text string // the checker's own words: an error, or the formula that violates an invariant
+	Kind     Kind
+	Property string // name of the violated property; empty: the file does not say
+	Text     string // the checker's own words: an error, or the formula that violates an invariant
 }
 
 // Kind is a kind of finding.

@@ -125,12 +125,12 @@ func newQuintTrace(records []value.Value, numbers []int) *Run {
 
 // readQuintVerdict reads the text after the states.
 func (t *Run) readQuintVerdict(closing string) {
-	var rules []string
+	var properties []string
 	var message string
 	for line := range strings.Lines(closing) {
 		line = strings.TrimSpace(line)
-		if rule, ok := strings.CutPrefix(line, "❌"); ok {
-			rules = append(rules, strings.TrimSpace(rule))
+		if property, ok := strings.CutPrefix(line, "❌"); ok {
+			properties = append(properties, strings.TrimSpace(property))
 		} else if text, ok := cutErrorLabel(line); ok && message == "" {
 			message = trace.Abbreviate(text, 400)
 		}
@@ -142,8 +142,8 @@ func (t *Run) readQuintVerdict(closing string) {
 		if !t.IsCut {
 			t.Ends = trace.Deadlocked
 		}
-	case rules != nil || strings.Contains(message, "Invariant violated") || isUnexplainedViolation:
-		t.Finding = Finding{Kind: Invariant, Rule: trace.Abbreviate(strings.Join(rules, " and "), 400)}
+	case properties != nil || strings.Contains(message, "Invariant violated") || isUnexplainedViolation:
+		t.Finding = Finding{Kind: Invariant, Property: trace.Abbreviate(strings.Join(properties, " and "), 400)}
 	case strings.Contains(message, "found a counterexample"):
 		return // Quint does not say whether an invariant or a temporal property is violated.
 	case strings.Contains(closing, "[ok] No violation"):

@@ -229,12 +229,12 @@ func (m *tlcMessages) noteViolation(text string, source authority) bool {
 	temporal := false
 	initial := false
 	if v := initialViolated.FindStringSubmatch(text); v != nil {
-		finding = Finding{Kind: Invariant, Rule: v[1]}
+		finding = Finding{Kind: Invariant, Property: v[1]}
 		initial = true
 	} else if v := invariantViolated.FindStringSubmatch(text); v != nil {
-		finding = Finding{Kind: Invariant, Rule: v[1]}
+		finding = Finding{Kind: Invariant, Property: v[1]}
 	} else if v := propertyViolated.FindStringSubmatch(text); v != nil {
-		finding = Finding{Kind: Property, Rule: v[2]}
+		finding = Finding{Kind: Property, Property: v[2]}
 		temporal = v[1] == "Temporal"
 	} else if !strings.Contains(text, "Deadlock reached") {
 		return false
@@ -269,7 +269,7 @@ func (m *tlcMessages) explainMissingTrace() error {
 	case m.next.Kind == Error:
 		err = fmt.Errorf("TLC stopped without a trace: %s", m.next.Text)
 	case m.next.Kind != Unsaid:
-		err = fmt.Errorf("this output of TLC has no trace of the violation that it reports (%s): copy it again, with all states", cmp.Or(m.next.Rule, "no property is named"))
+		err = fmt.Errorf("this output of TLC has no trace of the violation that it reports (%s): copy it again, with all states", cmp.Or(m.next.Property, "no property is named"))
 	case m.completed:
 		err = errors.New("TLC found no error in this run, so there is no trace to open")
 	}

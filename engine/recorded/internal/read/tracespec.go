@@ -20,9 +20,9 @@ var traceSpec = &format{
 var (
 	traceModule = newLineMarker("_TETrace", `(?:\\\*\s*)?-{4,}\s*MODULE\s+\S+_TETrace\b`)
 
-	traceSequence = regexp.MustCompile(`(?m)^\s*-{4,}\s*MODULE\s+(\S+)_TETrace\b[^=]*\btrace\s*==\s*<<\s*`)
-	lassoStart    = regexp.MustCompile(`(?m)^\s*_TTraceLassoStart\s*=\s*(\d+)`)
-	temporalRule  = newLineMarker("_prop", `_prop\s*==`)
+	traceSequence    = regexp.MustCompile(`(?m)^\s*-{4,}\s*MODULE\s+(\S+)_TETrace\b[^=]*\btrace\s*==\s*<<\s*`)
+	lassoStart       = regexp.MustCompile(`(?m)^\s*_TTraceLassoStart\s*=\s*(\d+)`)
+	temporalProperty = newLineMarker("_prop", `_prop\s*==`)
 )
 
 func readTraceSpec(ctx context.Context, in source) ([]*Run, error) {
@@ -58,7 +58,7 @@ func readTraceSpec(ctx context.Context, in source) ([]*Run, error) {
 		t.Finding.Kind = Property
 	case strings.Contains(in.text, "_TTraceLassoStart"):
 		t.markCut("it does not say where its loop begins")
-	case temporalRule.occursIn(in.text):
+	case temporalProperty.occursIn(in.text):
 		t.Ends = trace.Stuttering
 		t.Finding.Kind = Property
 	}

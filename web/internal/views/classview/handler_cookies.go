@@ -24,7 +24,7 @@ const cookieCheck = "check-cookie"
 // room's address from the redirect, so only a browser is led through the check of its cookie.
 func (h *Handler) admitPresenter(w http.ResponseWriter, r *http.Request, code, secret string) {
 	h.setCookie(w, r, code, presenterCookie, secret)
-	target := h.roomPath(code)
+	target := h.classroomPath(code)
 	if strings.Contains(r.Header.Get("Accept"), "text/html") {
 		target += "?" + cookieCheck
 	}
@@ -38,14 +38,14 @@ func (h *Handler) checkPresenterCookie(w http.ResponseWriter, r *http.Request, c
 			"A cookie tells the server who the teacher is, but none came from this browser. Allow cookies for this site, and then start a new class.",
 			page.NavLink{Label: "Walkthroughs", Href: h.Path("/lessons")})
 	}
-	http.Redirect(w, r, h.roomPath(code), http.StatusSeeOther)
+	http.Redirect(w, r, h.classroomPath(code), http.StatusSeeOther)
 	return nil
 }
 
 // setCookie sets a cookie that is sent only to the pages of one room.
 func (h *Handler) setCookie(w http.ResponseWriter, r *http.Request, code, name, value string) {
 	http.SetCookie(w, &http.Cookie{
-		Name: name, Value: value, Path: h.roomPath(code), MaxAge: int(cookieTTL / time.Second),
+		Name: name, Value: value, Path: h.classroomPath(code), MaxAge: int(cookieTTL / time.Second),
 		HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: strings.HasPrefix(h.FullURL(r, ""), "https:"),
 	})
 }

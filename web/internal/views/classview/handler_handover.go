@@ -15,23 +15,23 @@ import (
 // handover is the page of somebody who hands a room over, or takes it.
 type handover struct {
 	page.Frame
-	Room page.NavLink
-	Link string // full URL that takes the room over; empty on that URL's own page
-	QR   string
-	Take string // where the form goes, and what it sends
-	Key  string
+	Classroom page.NavLink
+	Link      string // full URL that takes the room over; empty on that URL's own page
+	QR        string
+	Take      string // where the form goes, and what it sends
+	Key       string
 }
 
 // HandleOffer shows the presenter an address that hands the room over, once.
-func (h *Handler) HandleOffer(w http.ResponseWriter, r *http.Request, code string, _ store.Room) error {
-	key, err := h.Rooms.Offer(code, readCookie(r, presenterCookie))
+func (h *Handler) HandleOffer(w http.ResponseWriter, r *http.Request, code string, _ store.Classroom) error {
+	key, err := h.Classrooms.Offer(code, readCookie(r, presenterCookie))
 	if err != nil {
 		return h.handoverError(w, code, err, "Only the presenter can hand over the class.")
 	}
 	host, alone := h.PublicHost(r)
 	p := h.newHandover(code, "Back to the class")
 	p.Script = h.Path(h.Assets().Path("origin.js"))
-	p.Link = h.URLWithHost(r, host, h.roomPath(code)+"/take?"+url.Values{"key": {key}}.Encode())
+	p.Link = h.URLWithHost(r, host, h.classroomPath(code)+"/take?"+url.Values{"key": {key}}.Encode())
 	if !alone { // else no phone can open it
 		p.QR = qrCodeDataURL(p.Link)
 	}
@@ -41,18 +41,18 @@ func (h *Handler) HandleOffer(w http.ResponseWriter, r *http.Request, code strin
 
 // HandleTakeForm asks for confirmation before a takeover. A GET must change nothing, because chats
 // open links, too.
-func (h *Handler) HandleTakeForm(w http.ResponseWriter, r *http.Request, code string, _ store.Room) error {
+func (h *Handler) HandleTakeForm(w http.ResponseWriter, r *http.Request, code string, _ store.Classroom) error {
 	p := h.newHandover(code, "Follow instead")
-	p.Take = h.roomPath(code) + "/take"
+	p.Take = h.classroomPath(code) + "/take"
 	p.Key = r.URL.Query().Get("key")
 	h.Render(w, r, http.StatusOK, handoverPage(p))
 	return nil
 }
 
 // HandleTake makes the visitor the presenter.
-func (h *Handler) HandleTake(w http.ResponseWriter, r *http.Request, code string, _ store.Room) error {
+func (h *Handler) HandleTake(w http.ResponseWriter, r *http.Request, code string, _ store.Classroom) error {
 	r.Body = http.MaxBytesReader(w, r.Body, openview.MaxShareFormBytes)
-	secret, err := h.Rooms.Take(code, r.PostFormValue("key"))
+	secret, err := h.Classrooms.Take(code, r.PostFormValue("key"))
 	if err != nil {
 		return h.handoverError(w, code, err, "The address works once, for two minutes. Ask the presenter for a new one.")
 	}
@@ -62,8 +62,8 @@ func (h *Handler) HandleTake(w http.ResponseWriter, r *http.Request, code string
 
 func (h *Handler) newHandover(code, label string) handover {
 	return handover{
-		Frame: h.Frame("Hand over the class · Interleave", "pages.css"),
-		Room:  page.NavLink{Label: label, Href: h.roomPath(code)},
+		Frame:     h.Frame("Hand over the class · Interleave", "pages.css"),
+		Classroom: page.NavLink{Label: label, Href: h.classroomPath(code)},
 	}
 }
 
@@ -71,9 +71,9 @@ func (h *Handler) newHandover(code, label string) handover {
 // key was refused.
 func (h *Handler) handoverError(w http.ResponseWriter, code string, err error, why string) error {
 	const heading = "Nothing has changed"
-	way := page.NavLink{Label: "To the class", Href: h.roomPath(code)}
+	link := page.NavLink{Label: "To the class", Href: h.classroomPath(code)}
 	if errors.Is(err, classroom.ErrRefused) {
-		return httpx.NewError(http.StatusForbidden, heading, why, way)
+		return httpx.NewError(http.StatusForbidden, heading, why, link)
 	}
-	return h.StoreError(w, heading, err, way)
+	return h.StoreError(w, heading, err, link)
 }

@@ -13,8 +13,8 @@ func (h *Handler) newStartContent() startContent {
 	if len(h.Catalog.Reports) == 0 {
 		return content
 	}
-	lesson, _ := h.firstLesson(false)
-	played := cmp.Or(lesson.First.Scenario, h.Catalog.Reports[0])
+	walkthrough, _ := h.firstWalkthrough(false)
+	played := cmp.Or(walkthrough.First.Scenario, h.Catalog.Reports[0])
 	for _, sc := range h.Catalog.Reports {
 		card, run := h.newReportCard(sc)
 		content.cards[sc.ID] = card

@@ -11,9 +11,9 @@ import (
 	"interleave/web/internal/places"
 )
 
-// firstLesson returns the first primer of the course, or its first lesson about a bug.
-func (h *Handler) firstLesson(isPrimer bool) (first walkthrough.Lesson, ok bool) {
-	i := slices.IndexFunc(h.course, func(l walkthrough.Lesson) bool { return l.IsPrimer == isPrimer })
+// firstWalkthrough returns the first primer of the course, or its first lesson about a bug.
+func (h *Handler) firstWalkthrough(isPrimer bool) (first walkthrough.CoursePart, ok bool) {
+	i := slices.IndexFunc(h.course, func(l walkthrough.CoursePart) bool { return l.IsPrimer == isPrimer })
 	if i < 0 {
 		return first, false
 	}
@@ -36,8 +36,8 @@ func (h *Handler) editorLink() (link page.NavLink, ok bool) {
 // classOption is a lesson or a report with which a class can begin.
 type classOption struct{ title, note, link string }
 
-// teachableLessons returns the course in its order, and then the reports without a walkthrough.
-func (h *Handler) teachableLessons() []classOption {
+// teachableWalkthroughs returns the course in its order, and then the reports without a walkthrough.
+func (h *Handler) teachableWalkthroughs() []classOption {
 	var all []classOption
 	for _, l := range h.course {
 		sc := l.First.Scenario
@@ -52,7 +52,7 @@ func (h *Handler) teachableLessons() []classOption {
 		all = append(all, t)
 	}
 	for _, sc := range h.Catalog.Reports {
-		if !slices.ContainsFunc(h.course, func(l walkthrough.Lesson) bool { return l.First.Scenario == sc && !l.IsPrimer }) {
+		if !slices.ContainsFunc(h.course, func(l walkthrough.CoursePart) bool { return l.First.Scenario == sc && !l.IsPrimer }) {
 			all = append(all, classOption{sc.Title, sc.Issue + " · no walkthrough", address.Of(sc, sc.Default(), nil).String()})
 		}
 	}
@@ -60,7 +60,7 @@ func (h *Handler) teachableLessons() []classOption {
 }
 
 // describeLength returns words such as "8 chapters, 21 minutes". The chapters for maintainers do not count.
-func describeLength(l walkthrough.Lesson) string {
+func describeLength(l walkthrough.CoursePart) string {
 	chapters := 0
 	minutes := 0
 	for i, about := range l.Abouts {

@@ -165,8 +165,8 @@ func TestDemoDrawsOnlyWhatItNeeds(t *testing.T) {
 	}
 
 	lanes, _ := newLanes(run)
-	patched := lanes[1].stillStage(lanes[1].end)
-	usual := markupOf(t, frame{drawing: patched.Render(diagram.Options{Compact: true, Room: demoRoom, OnlyPreset: run.at.Preset})})
+	patched := lanes[1].stillDiagram(lanes[1].end)
+	usual := markupOf(t, frame{drawing: patched.Render(diagram.Options{Compact: true, Width: demoWidth, OnlyPreset: run.at.Preset})})
 	for _, part := range []string{`class="sign`, `class="quote`} {
 		if !strings.Contains(usual, part) {
 			t.Errorf("a usual compact stage lacks %s, so this test checks nothing", part)

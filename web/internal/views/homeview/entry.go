@@ -11,11 +11,11 @@ import (
 // arrived. It has no picture, because the link may be to any state.
 func (h *Handler) Entry(sc *engine.Scenario) templ.Component {
 	s := page.Subject{Issue: sc.Issue, Title: sc.Title, Impact: sc.Impact}
-	if h.HasWalk(sc) {
-		s.Ways = append(s.Ways, page.NavLink{Label: "Start the walkthrough", Href: h.Tour(sc, false)})
+	if h.HasWalkthrough(sc) {
+		s.Links = append(s.Links, page.NavLink{Label: "Start the walkthrough", Href: h.FirstChapterURL(sc, false)})
 	}
 	if !sc.FromFile() {
-		s.Ways = append(s.Ways, page.NavLink{Label: "Read the report", Href: h.About(sc)})
+		s.Links = append(s.Links, page.NavLink{Label: "Read the report", Href: h.About(sc)})
 	}
 	return page.EntryPage(h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "pages.css"), s)
 }

@@ -41,13 +41,13 @@ func chooseExcerpt(drawing scene.Scene, actor string) excerpt {
 			}
 		}
 	}
-	add(e.nodes, func(p scene.Place) bool { return p.Main && hasHarm(p) }, 1)
-	add(e.nodes, func(p scene.Place) bool { return isValue(p) && hasHarm(p) }, 1)
-	add(e.nodes, hasHarm, 1)
+	add(e.nodes, func(p scene.Place) bool { return p.Main && hasFailure(p) }, 1)
+	add(e.nodes, func(p scene.Place) bool { return isValue(p) && hasFailure(p) }, 1)
+	add(e.nodes, hasFailure, 1)
 	var witness []string
 	if len(e.places) == 0 {
 		witness = flaggedNodes(slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return !isOutside(n) }))
-		add(witness, hasHarm, 1)
+		add(witness, hasFailure, 1)
 	}
 	outsidePlaces := 0
 	if len(witness) > 0 {
@@ -92,7 +92,7 @@ func (e *excerpt) addContrast(failed, other scene.Scene) {
 	}
 	for _, n := range e.cut(failed).Nodes {
 		for _, p := range n.Places {
-			if hasHarm(p) && (!isOutside(n) || differs(n, p)) {
+			if hasFailure(p) && (!isOutside(n) || differs(n, p)) {
 				return
 			}
 		}
@@ -129,7 +129,7 @@ func (e excerpt) cut(drawing scene.Scene) scene.Scene {
 // then the nodes that show its cause.
 func flaggedNodes(nodes []scene.Node) []string {
 	var keys []string
-	for _, hasFlag := range []func(scene.Place) bool{hasHarm, hasCause} {
+	for _, hasFlag := range []func(scene.Place) bool{hasFailure, hasCause} {
 		for _, node := range nodes {
 			if slices.ContainsFunc(node.Places, hasFlag) && !slices.Contains(keys, node.Key) {
 				keys = append(keys, node.Key)
@@ -187,11 +187,11 @@ func placeOf(node scene.Node, id string) scene.Place {
 	return scene.Place{}
 }
 
-func hasHarm(p scene.Place) bool { return p.HasFlag(scene.Harm) }
+func hasFailure(p scene.Place) bool { return p.HasFlag(scene.Harm) }
 
 func hasCause(p scene.Place) bool { return p.HasFlag(scene.Cause) }
 
-func isFlagged(p scene.Place) bool { return hasHarm(p) || hasCause(p) }
+func isFlagged(p scene.Place) bool { return hasFailure(p) || hasCause(p) }
 
 func isFlaggedBox(p scene.Place) bool { return isFlagged(p) && !isValue(p) }
 

@@ -10,7 +10,7 @@ import (
 func TestExcerptLeavesTheSceneAlone(t *testing.T) {
 	for _, sc := range reports() {
 		_, own := newLanes(runOf(t, sc.ID))
-		whole := own.stillStage(own.end).Scene
+		whole := own.stillDiagram(own.end).Scene
 		before := fmt.Sprint(whole)
 		chooseExcerpt(whole, "").cut(whole)
 		if fmt.Sprint(whole) != before {

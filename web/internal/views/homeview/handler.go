@@ -18,7 +18,7 @@ type Handler struct {
 	*httpx.Env
 	patchLine PatchLine
 	content   func() startContent
-	course    []walkthrough.Lesson
+	course    []walkthrough.CoursePart
 }
 
 // A PatchLine returns what the searches say about a report's patch by now. ok is false without a patch. It may panic
@@ -40,7 +40,7 @@ func (h *Handler) HandleHome(w http.ResponseWriter, r *http.Request) {
 	h.Render(w, r, http.StatusOK, h.startPage(f, sections))
 }
 
-// HandleLessons responds with the list of walkthroughs. A teacher also starts a class from this page.
-func (h *Handler) HandleLessons(w http.ResponseWriter, r *http.Request) {
-	h.Render(w, r, http.StatusOK, h.lessonsPage(h.Frame("Walkthroughs · Interleave", "pages.css")))
+// HandleWalkthroughs responds with the list of walkthroughs. A teacher also starts a class from this page.
+func (h *Handler) HandleWalkthroughs(w http.ResponseWriter, r *http.Request) {
+	h.Render(w, r, http.StatusOK, h.walkthroughsPage(h.Frame("Walkthroughs · Interleave", "pages.css")))
 }

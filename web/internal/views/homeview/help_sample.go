@@ -17,8 +17,8 @@ var sampleParts = []part{
 	{"Its cause", "is amber."},
 }
 
-// sampleStage returns a small drawing with each part that the reports use.
-func sampleStage() *diagram.Stage {
+// sampleDiagram returns a small drawing with each part that the reports use.
+func sampleDiagram() *diagram.Diagram {
 	return diagram.Sample(sampleScene(false), sampleScene(true), "b")
 }
 
@@ -75,8 +75,8 @@ func sampleScene(isAfter bool) scene.Scene {
 	return scene.Scene{Nodes: []scene.Node{first, second}}
 }
 
-// faultsStage draws three replicas with one fault each, and a message that the partition has lost.
-func faultsStage() *diagram.Stage {
+// faultsDiagram draws three replicas with one fault each, and a message that the partition has lost.
+func faultsDiagram() *diagram.Diagram {
 	log := []scene.Place{{
 		Title:   "Log",
 		Compare: scene.CompareNever,

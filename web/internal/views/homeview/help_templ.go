@@ -55,7 +55,7 @@ func helpPage(f page.Frame, referenceURL string, glossaries []systems.Group) tem
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = labelledStage().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = labelledDiagram().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -63,7 +63,7 @@ func helpPage(f page.Frame, referenceURL string, glossaries []systems.Group) tem
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = aroundTheStage().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = aroundTheDiagram().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -93,10 +93,10 @@ func helpPage(f page.Frame, referenceURL string, glossaries []systems.Group) tem
 	})
 }
 
-// labelledStage explains the parts of a stage on a sample.
+// labelledDiagram explains the parts of a stage on a sample.
 //
 //go:noinline
-func labelledStage() templ.Component {
+func labelledDiagram() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -113,7 +113,7 @@ func labelledStage() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		sample := sampleStage()
+		sample := sampleDiagram()
 		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<section aria-labelledby=\"stage\"><h2 id=\"stage\">The diagram</h2><div class=\"sample\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
@@ -190,7 +190,7 @@ func faultsSection() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		sample, options := faultsStage(), diagram.Options{ID: "faults-", Label: "a sample diagram with faults"}
+		sample, options := faultsDiagram(), diagram.Options{ID: "faults-", Label: "a sample diagram with faults"}
 		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<section aria-labelledby=\"faults\"><h2 id=\"faults\">Faults</h2><p>A node that is down is grey, and keeps what is on its disk. A partitioned node runs behind a dashed line. A tag names what is paused, and a cross marks a lost message.</p><div class=\"fault-sample\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
@@ -211,10 +211,10 @@ func faultsSection() templ.Component {
 	})
 }
 
-// aroundTheStage explains the controls of the step page.
+// aroundTheDiagram explains the controls of the step page.
 //
 //go:noinline
-func aroundTheStage() templ.Component {
+func aroundTheDiagram() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -12,7 +12,7 @@ import (
 type lane struct {
 	version
 	end       int // the step that shows its outcome
-	told      commentary.Narrative
+	told      commentary.Commentary
 	annotator *diagram.Annotator
 }
 
@@ -31,11 +31,11 @@ func newLanes(run *shownRun) (all []*lane, own *lane) {
 }
 
 func newLane(v version) *lane {
-	account := v.box.Of
+	result := v.box.Of
 	l := &lane{
 		version:   v,
-		told:      commentary.Narrative{Account: account, Timeline: timeline.OfForecast(account.Extended)},
-		annotator: diagram.NewAnnotator(account),
+		told:      commentary.Commentary{Result: result, Timeline: timeline.OfExtendedRun(result.Extended)},
+		annotator: diagram.NewAnnotator(result),
 	}
 	l.end = l.findEnd()
 	return l
@@ -48,7 +48,7 @@ func (l *lane) findEnd() int {
 		return l.box.Step
 	}
 	return sort.Search(l.trace().Len(), func(step int) bool {
-		_, _, _, averted := l.stillStage(step).Cure()
+		_, _, _, averted := l.stillDiagram(step).Cure()
 		return averted != ""
 	})
 }
@@ -59,18 +59,18 @@ func (l *lane) caption(step int) string {
 	return told.Caption()
 }
 
-// stageOfEvent returns the stage of a step, which shows what that step has changed. After its end, the lane rests.
-func (l *lane) stageOfEvent(step int) *diagram.Stage {
+// diagramOfEvent returns the stage of a step, which shows what that step has changed. After its end, the lane rests.
+func (l *lane) diagramOfEvent(step int) *diagram.Diagram {
 	if step > l.end {
-		return l.stillStage(l.end)
+		return l.stillDiagram(l.end)
 	}
-	return l.stage(step, max(0, step-1))
+	return l.diagram(step, max(0, step-1))
 }
 
-// stillStage returns the stage of a step, without arrows or outlines for its event.
-func (l *lane) stillStage(step int) *diagram.Stage { return l.stage(step, step) }
+// stillDiagram returns the stage of a step, without arrows or outlines for its event.
+func (l *lane) stillDiagram(step int) *diagram.Diagram { return l.diagram(step, step) }
 
-func (l *lane) stage(step, since int) *diagram.Stage {
+func (l *lane) diagram(step, since int) *diagram.Diagram {
 	s := diagram.New(l.box.Setup.Scenario(), l.trace(), step, since)
 	l.annotator.Annotate(s, step)
 	return s

@@ -25,7 +25,7 @@ func (p LinkTarget) Path() string {
 	switch {
 	case p.other != "":
 		return p.other
-	case p.Chapter.Is():
+	case p.Chapter.IsSet():
 		return p.Chapter.String()
 	}
 	return p.State.String()

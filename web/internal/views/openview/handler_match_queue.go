@@ -25,10 +25,10 @@ type matchQueue struct {
 
 // matchTurn is a search's place in the queue.
 type matchTurn struct {
-	queue  *matchQueue
-	since  time.Time          // when this turn began
-	budget time.Duration      // search time that is left for further turns
-	stop   context.CancelFunc // ends the search when the budget is used up
+	queue    *matchQueue
+	since    time.Time          // when this turn began
+	timeLeft time.Duration      // search time that is left for further turns
+	stop     context.CancelFunc // ends the search when the budget is used up
 }
 
 // awaitSlot waits until fewer than maxSearches visitors read or match logs.
@@ -42,9 +42,9 @@ func (q *matchQueue) awaitSlot(ctx context.Context) (leave func(), err error) {
 }
 
 // awaitTurn waits for the first turn of a search. The caller has a slot.
-func (q *matchQueue) awaitTurn(budget time.Duration, stop context.CancelFunc) *matchTurn {
+func (q *matchQueue) awaitTurn(timeLeft time.Duration, stop context.CancelFunc) *matchTurn {
 	q.turn.Lock()
-	return &matchTurn{q, time.Now(), budget, stop}
+	return &matchTurn{q, time.Now(), timeLeft, stop}
 }
 
 // yield lets other searches run, if this one has run for 50 ms. It stops this search once its budget is used up.
@@ -54,8 +54,8 @@ func (t *matchTurn) yield() {
 		return
 	}
 	t.queue.turn.Unlock()
-	t.budget -= took
-	if t.budget < 0 {
+	t.timeLeft -= took
+	if t.timeLeft < 0 {
 		t.stop()
 	}
 	t.queue.turn.Lock()

@@ -35,7 +35,7 @@ func (h *LinkHandler) HandleCreate(w http.ResponseWriter, r *http.Request) error
 	if err != nil {
 		return err
 	}
-	if !target.Chapter.Is() {
+	if !target.Chapter.IsSet() {
 		target.State = steprun.Replay(h.Places, h.Replays, target.State).Stamped()
 	}
 	l := store.Link{Address: target.Path(), Title: r.PostForm.Get("title"), Note: r.PostForm.Get("note")}
@@ -193,7 +193,7 @@ func (h *LinkHandler) describeLink(to LinkTarget, err error) string {
 	}
 	if c := to.Chapter; c.Text != "" {
 		return fmt.Sprintf("It leads to somebody’s notes on %s.", c.Scenario.Issue)
-	} else if c.Is() {
+	} else if c.IsSet() {
 		return fmt.Sprintf("It leads to “%s” in the walkthrough of %s, %s.", h.Places.Title(c), c.Scenario.Issue, c.Scenario.Title)
 	}
 	a := h.Replays.Resolve(to.State).Shown

@@ -14,7 +14,7 @@ const maxAlignedRows = 14
 // drawAligned draws the aligned columns, which compare the processes of a trace. It stops before the column that
 // would exceed maxAlignedRows. It returns the y below the drawing, and the columns that it has drawn.
 func (p *pen) drawAligned(y int, s subject, nodes []scene.Node) (int, []scene.AlignedColumn) {
-	all := s.stage.Scene.Aligned
+	all := s.diagram.Scene.Aligned
 	rows := 0
 	for i, column := range all {
 		holders := slices.DeleteFunc(slices.Clone(nodes), func(n scene.Node) bool { return column.Rows[n.Key] == nil })
@@ -28,14 +28,14 @@ func (p *pen) drawAligned(y int, s subject, nodes []scene.Node) (int, []scene.Al
 }
 
 func (p *pen) drawAlignedColumn(y int, s subject, column scene.AlignedColumn, nodes []scene.Node) int {
-	sign := s.stage.AlignedSign(column)
-	used := p.drawLine(placesLeft, y, placesRoom/2, style{bold, 18, ink}, column.Path) + gap
+	sign := s.diagram.AlignedSign(column)
+	used := p.drawLine(placesLeft, y, placesWidth/2, style{bold, 18, ink}, column.Path) + gap
 	signStyle := style{regular, smallest, signColour(sign)}
-	belowSign := p.drawParagraph(placesLeft+used, y+1, placesRoom-used, 2, signStyle, sign)
+	belowSign := p.drawParagraph(placesLeft+used, y+1, placesWidth-used, 2, signStyle, sign)
 	y = max(y+titleHeight, belowSign)
-	each := (placesRoom + gap/2) / max(1, len(column.Slots))
+	each := (placesWidth + gap/2) / max(1, len(column.Slots))
 	if column.IsSequence {
-		each = min(each, placesRoom/3)
+		each = min(each, placesWidth/3)
 		for i, slot := range column.Slots {
 			head := style{regular, smallest, dim}
 			if slot.Relation == scene.Differs {
@@ -65,16 +65,16 @@ func (p *pen) drawAlignedColumn(y int, s subject, column scene.AlignedColumn, no
 var valueStyle = style{regular, smallest, ink}
 
 // alignedLines returns the fields of a value in one line if they fit, and otherwise in several.
-func (p *pen) alignedLines(room int, isEntry bool, v scene.AlignedValue) []string {
+func (p *pen) alignedLines(width int, isEntry bool, v scene.AlignedValue) []string {
 	var fields []string
 	for _, f := range v.Summary {
 		fields = append(fields, strings.TrimSpace(f.Name+" "+f.Text))
 	}
 	line := strings.Join(fields, " · ")
-	if isEntry && len(fields) > 1 && p.measure(valueStyle, line) > room {
+	if isEntry && len(fields) > 1 && p.measure(valueStyle, line) > width {
 		return fields
 	}
-	return p.wrap(room, 3, valueStyle, line)
+	return p.wrap(width, 3, valueStyle, line)
 }
 
 // drawAlignedValue draws a value in the colours of the page. The value has a border if the step has changed it.
@@ -109,7 +109,7 @@ func (p *pen) drawEdits(y int, edits []scene.Edit) int {
 		p.drawLine(margin, y, nameWidth-gap, style{bold, 18, ink}, "Changes")
 	}
 	for _, e := range edits[:min(len(edits), most)] {
-		y = p.drawParagraph(placesLeft, y+1, placesRoom, 2, valueStyle, describeEdit(e))
+		y = p.drawParagraph(placesLeft, y+1, placesWidth, 2, valueStyle, describeEdit(e))
 	}
 	if len(edits) > most {
 		y = p.drawNote(y, "And "+sentences.Count(len(edits)-most, "more change", "more changes")+".")

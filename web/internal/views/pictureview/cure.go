@@ -19,7 +19,7 @@ type cure struct {
 	failure string // what the item says without the patch
 }
 
-func findCure(drawn *diagram.Stage) cure {
+func findCure(drawn *diagram.Diagram) cure {
 	var c cure
 	c.node, c.place, c.item, c.failure = drawn.Cure()
 	return c
@@ -67,19 +67,19 @@ func quoteOf(place scene.Place) string {
 
 // drawQuote draws a quote on pale red, in as many lines as it needs in the given room, and returns the y below it.
 // It stands under the middle of the cure, or as near to that as the room allows.
-func (p *pen) drawQuote(x, y, room, middle int, quote string) int {
+func (p *pen) drawQuote(x, y, width, middle int, quote string) int {
 	const mostLines = 8
 	letters := style{regular, smallest, red}
-	lines := p.wrap(room-2*gap, mostLines, letters, quote)
+	lines := p.wrap(width-2*gap, mostLines, letters, quote)
 	if len(lines) > 1 { // break after the colon, so that ✕ stays with the failure
 		failure := strings.TrimPrefix(quote, quoteOpening+" ")
-		lines = slices.Concat(p.wrap(room-2*gap, mostLines, letters, quoteOpening), p.wrap(room-2*gap, mostLines, letters, failure))
+		lines = slices.Concat(p.wrap(width-2*gap, mostLines, letters, quoteOpening), p.wrap(width-2*gap, mostLines, letters, failure))
 	}
 	frame := box{y: y + gap/2, height: len(lines)*letters.lineHeight() + gap}
 	for _, line := range lines {
 		frame.width = max(frame.width, p.measure(letters, line)+2*gap)
 	}
-	frame.x = max(x, min(middle-frame.width/2, x+room-frame.width))
+	frame.x = max(x, min(middle-frame.width/2, x+width-frame.width))
 	p.fill(frame, radius, redFill)
 	for i, line := range lines {
 		p.drawCentred(frame.x, frame.y+gap/2+i*letters.lineHeight(), frame.width, letters, line)

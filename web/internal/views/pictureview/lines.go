@@ -59,54 +59,54 @@ func (p *pen) measure(s style, text string) int {
 
 // shorten returns a text that fits the room, with an ellipsis if it has to be cut. If another text was cut to the
 // same letters, this one gets a number.
-func (p *pen) shorten(room int, s style, text string) string {
+func (p *pen) shorten(width int, s style, text string) string {
 	whole := p.drawable(text)
-	if p.measure(s, whole) <= room {
+	if p.measure(s, whole) <= width {
 		return whole
 	}
-	short := p.cut(room, s, whole, "…")
+	short := p.cut(width, s, whole, "…")
 	if !slices.Contains(p.cutTexts[short], whole) {
 		p.cutTexts[short] = append(p.cutTexts[short], whole)
 	}
 	if i := slices.Index(p.cutTexts[short], whole); i > 0 {
-		return p.cut(room, s, whole, fmt.Sprint("… #", i+1))
+		return p.cut(width, s, whole, fmt.Sprint("… #", i+1))
 	}
 	return short
 }
 
 // cut returns the longest beginning of a text that fits the room together with a suffix.
-func (p *pen) cut(room int, s style, text, suffix string) string {
+func (p *pen) cut(width int, s style, text, suffix string) string {
 	letters := []rune(firstLetters(text))
-	fitting := sort.Search(len(letters), func(n int) bool { return p.measure(s, string(letters[:n+1])+suffix) > room })
+	fitting := sort.Search(len(letters), func(n int) bool { return p.measure(s, string(letters[:n+1])+suffix) > width })
 	return strings.TrimSpace(string(letters[:fitting])) + suffix
 }
 
 // drawLine draws one line with its top left corner at x, y, and returns its width.
-func (p *pen) drawLine(x, y, room int, s style, text string) int {
-	return p.setLine(x, y+s.size, s, p.shorten(room, s, text), true)
+func (p *pen) drawLine(x, y, width int, s style, text string) int {
+	return p.setLine(x, y+s.size, s, p.shorten(width, s, text), true)
 }
 
 // drawCentred draws one line in the middle of the room that begins at x.
-func (p *pen) drawCentred(x, y, room int, s style, text string) {
-	text = p.shorten(room, s, text)
-	p.setLine(x+(room-p.measure(s, text))/2, y+s.size, s, text, true)
+func (p *pen) drawCentred(x, y, width int, s style, text string) {
+	text = p.shorten(width, s, text)
+	p.setLine(x+(width-p.measure(s, text))/2, y+s.size, s, text, true)
 }
 
 // drawParagraph draws a text in at most mostLines lines, and returns the y below it.
-func (p *pen) drawParagraph(x, y, room, mostLines int, s style, text string) int {
-	for _, line := range p.wrap(room, mostLines, s, text) {
-		p.drawLine(x, y, room, s, line)
+func (p *pen) drawParagraph(x, y, width, mostLines int, s style, text string) int {
+	for _, line := range p.wrap(width, mostLines, s, text) {
+		p.drawLine(x, y, width, s, line)
 		y += s.lineHeight()
 	}
 	return y
 }
 
 // wrap breaks a text between its words. The last line has all that is left.
-func (p *pen) wrap(room, mostLines int, s style, text string) (lines []string) {
+func (p *pen) wrap(width, mostLines int, s style, text string) (lines []string) {
 	words := strings.Fields(text)
 	for i, word := range words {
 		switch last := len(lines) - 1; {
-		case last >= 0 && p.measure(s, lines[last]+" "+word) <= room:
+		case last >= 0 && p.measure(s, lines[last]+" "+word) <= width:
 			lines[last] += " " + word
 		case len(lines) == mostLines:
 			lines[last] += " " + strings.Join(words[i:], " ")

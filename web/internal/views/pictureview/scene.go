@@ -14,7 +14,7 @@ import (
 const (
 	nameWidth   = 110
 	placesLeft  = margin + nameWidth
-	placesRoom  = width - margin - placesLeft
+	placesWidth = width - margin - placesLeft
 	titleHeight = 28
 	itemHeight  = 58
 	markHeight  = 26
@@ -24,7 +24,7 @@ const (
 // These flags exist only in pictures. A failure or its cause may involve several values. As on the page, only one
 // value of each kind is filled, and the others get a dashed outline.
 const (
-	alsoHarm = scene.Cause + 1 + iota
+	alsoFailure = scene.Cause + 1 + iota
 	alsoCause
 	cured // the item of a [cure], which is filled too
 )
@@ -42,7 +42,7 @@ func itemColours(item scene.Item) (inside, letters color.RGBA) {
 		return amberFill, amber
 	case item.Flag == cured:
 		return green, white
-	case item.Flag == alsoHarm:
+	case item.Flag == alsoFailure:
 		return white, red
 	case item.Flag == alsoCause:
 		return white, amber
@@ -109,21 +109,21 @@ func keepFlagged[T any](all []T, most int, isFlagged func(T) bool) []T {
 // drawPlaces draws the table of replicas. Nodes outside the cluster, such as clients, get a line of text above the
 // table, and other nodes that matter get a card below it. It returns the y below them.
 func (p *pen) drawPlaces(y int, s subject) int {
-	replicas, columns := s.stage.Table()
-	others := slices.DeleteFunc(slices.Clone(s.stage.Scene.Nodes), func(n scene.Node) bool { return hasNode(replicas, n.Key) })
+	replicas, columns := s.diagram.Table()
+	others := slices.DeleteFunc(slices.Clone(s.diagram.Scene.Nodes), func(n scene.Node) bool { return hasNode(replicas, n.Key) })
 	if columns == nil && slices.ContainsFunc(others, hasVariables) {
 		return p.drawFile(y, s)
 	}
 	s.cure.markNodes(others)
 	s.cure.markColumns(replicas, columns)
 	isMinor := func(n scene.Node) bool { return columns != nil || n.Size == scene.Outside || n.Size == scene.Narrow }
-	hasHarm := func(place scene.Place) bool { return place.HasFlag(scene.Harm) }
-	isHarmDrawn := slices.ContainsFunc(columns, func(c diagram.Column) bool { return slices.ContainsFunc(c.Places, hasHarm) })
+	hasFailure := func(place scene.Place) bool { return place.HasFlag(scene.Harm) }
+	isFailureDrawn := slices.ContainsFunc(columns, func(c diagram.Column) bool { return slices.ContainsFunc(c.Places, hasFailure) })
 	needsBadge := func(place scene.Place) bool {
 		if place.HasFlag(scene.Cause) || place.HasFlag(cured) {
 			return true
 		}
-		return hasHarm(place) && !isHarmDrawn
+		return hasFailure(place) && !isFailureDrawn
 	}
 	hasNoCard := func(n scene.Node) bool { return isMinor(n) && !slices.ContainsFunc(n.Places, needsBadge) }
 	for _, n := range others {
@@ -160,7 +160,7 @@ func placesThatMatter(n scene.Node) []scene.Place {
 
 // drawNote says in small type what is not drawn, and returns the y below it.
 func (p *pen) drawNote(y int, text string) int {
-	return p.drawParagraph(placesLeft, y, placesRoom, 3, style{regular, smallest, dim}, text)
+	return p.drawParagraph(placesLeft, y, placesWidth, 3, style{regular, smallest, dim}, text)
 }
 
 // drawCard draws the name of a node beside rows of its places, and returns the y below them.
@@ -174,9 +174,9 @@ func (p *pen) drawCard(y int, s subject, n scene.Node, places []scene.Place) int
 		if i := slices.IndexFunc(row, isLong); i >= 0 {
 			row = row[:max(1, i)]
 		}
-		each := (placesRoom + 2*gap) / max(len(row), 2)
+		each := (placesWidth + 2*gap) / max(len(row), 2)
 		if isLong(row[0]) {
-			each = placesRoom + 2*gap
+			each = placesWidth + 2*gap
 		}
 		for i, place := range row {
 			x := placesLeft + i*each
@@ -192,7 +192,7 @@ func (p *pen) drawCard(y int, s subject, n scene.Node, places []scene.Place) int
 // drawName draws the name and the role of a node, and marks it if it is patched. The lines stand in the middle of
 // the height of the items that begin at y.
 func (p *pen) drawName(y int, s subject, n scene.Node) {
-	const room, nameHeight, lineHeight = nameWidth - gap, 24, 19
+	const width, nameHeight, lineHeight = nameWidth - gap, 24, 19
 	type line struct {
 		text  string
 		style style
@@ -200,38 +200,38 @@ func (p *pen) drawName(y int, s subject, n scene.Node) {
 	var below []line
 	role, _, _ := strings.Cut(n.Role, " · ")
 	role = strings.ToLower(cmp.Or(string(n.Condition), role))
-	if small := (style{regular, smallest, dim}); role != "" && p.measure(small, role) <= room {
+	if small := (style{regular, smallest, dim}); role != "" && p.measure(small, role) <= width {
 		below = append(below, line{role, small})
 	}
 	if s.nodeVersions[n.Key].isPatched {
 		below = append(below, line{patchedMark, style{bold, smallest, green}})
 	}
 	y += (itemHeight - nameHeight - len(below)*lineHeight) / 2
-	p.drawLine(margin, y-3, room, style{bold, 22, ink}, s.nameOf(n))
+	p.drawLine(margin, y-3, width, style{bold, 22, ink}, s.nameOf(n))
 	for i, l := range below {
-		p.drawLine(margin, y+nameHeight+i*lineHeight-1, room, l.style, l.text)
+		p.drawLine(margin, y+nameHeight+i*lineHeight-1, width, l.style, l.text)
 	}
 }
 
 // drawTitle draws the title of a place, and a remark beside it. If the remark does not fit there, it leaves the
 // remark out and returns false.
-func (p *pen) drawTitle(x, y, room int, title, remark string, colour color.RGBA) bool {
-	used := p.drawLine(x, y, room, style{bold, 18, ink}, title) + gap
+func (p *pen) drawTitle(x, y, width int, title, remark string, colour color.RGBA) bool {
+	used := p.drawLine(x, y, width, style{bold, 18, ink}, title) + gap
 	small := style{regular, smallest, colour}
-	if remark != "" && p.measure(small, remark) > room-used {
+	if remark != "" && p.measure(small, remark) > width-used {
 		return false
 	}
-	p.drawLine(x+used, y+1, room, small, remark)
+	p.drawLine(x+used, y+1, width, small, remark)
 	return true
 }
 
 // drawRow draws the items and marks of a place, and returns the y below them. In a log, neighbours in the same
 // state are one box.
-func (p *pen) drawRow(x, y, room int, isLog bool, place scene.Place) int {
+func (p *pen) drawRow(x, y, width int, isLog bool, place scene.Place) int {
 	slots := max(len(place.Items), 1)
-	edge := func(slot int) int { return x + slot*(room+gap/2)/slots }
+	edge := func(slot int) int { return x + slot*(width+gap/2)/slots }
 	if len(place.Items) == 0 && place.Shape == scene.Queue {
-		p.drawItem(box{x, y, room, itemHeight}, scene.Item{Text: "empty", Look: scene.Absent})
+		p.drawItem(box{x, y, width, itemHeight}, scene.Item{Text: "empty", Look: scene.Absent})
 	}
 	for first := 0; first < len(place.Items); {
 		item := place.Items[first]
@@ -250,11 +250,11 @@ func (p *pen) drawRow(x, y, room int, isLog bool, place scene.Place) int {
 	y += itemHeight
 	for _, mark := range place.Marks {
 		if mark.Flag == cured {
-			y = p.drawQuote(x, y, room, (edge(mark.Through-1)+edge(mark.Through))/2, mark.Label)
+			y = p.drawQuote(x, y, width, (edge(mark.Through-1)+edge(mark.Through))/2, mark.Label)
 		} else if mark.Flag != scene.NoFlag || !isLog {
 			colour := flagColour(mark.Flag)
 			p.fill(box{x, y + 3, edge(mark.Through) - x - gap/2, 2}, 0, colour)
-			p.drawLine(x, y+5, room, style{regular, smallest, colour}, mark.Label)
+			p.drawLine(x, y+5, width, style{regular, smallest, colour}, mark.Label)
 			y += markHeight
 		}
 	}
@@ -275,30 +275,30 @@ func (p *pen) drawItem(b box, item scene.Item) {
 		text = "▲ " + text
 		p.fill(b, radius, amberLine)
 		p.fill(b.inset(1), radius-1, inside)
-	case alsoHarm, alsoCause:
+	case alsoFailure, alsoCause:
 		p.fillDashed(b, radius, letters)
 	}
 	main := style{regular, 20, letters}
 	small := style{regular, smallest, letters}
-	room := b.width - gap
+	width := b.width - gap
 	if hasBadge(item) {
 		main.typeface = bold
 	}
-	for main.size > smallest && p.measure(main, text) > room {
+	for main.size > smallest && p.measure(main, text) > width {
 		main.size--
 	}
-	if lines := p.wrap(room, 2, main, text); len(lines) == 2 { // the value matters more than its remark
+	if lines := p.wrap(width, 2, main, text); len(lines) == 2 { // the value matters more than its remark
 		text = lines[0]
 		sub = lines[1]
 		small = main
 	}
-	if p.measure(small, sub) > room && small != main {
+	if p.measure(small, sub) > width && small != main {
 		sub = ""
 	}
 	y := b.y + (b.height-main.lineHeight())/2
 	if sub != "" {
 		y -= small.lineHeight() / 2
-		p.drawCentred(b.x+gap/2, y+main.lineHeight()-2, room, small, sub)
+		p.drawCentred(b.x+gap/2, y+main.lineHeight()-2, width, small, sub)
 	}
-	p.drawCentred(b.x+gap/2, y, room, main, text)
+	p.drawCentred(b.x+gap/2, y, width, main, text)
 }

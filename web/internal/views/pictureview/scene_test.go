@@ -21,7 +21,7 @@ func lastStepOf(t *testing.T, trace []byte) subject {
 		t.Fatal(err)
 	}
 	run := engine.Replay(s.Default().Machine(), s.Run)
-	drawn := subject{scenario: s, stage: diagram.New(s, run, run.Len(), max(0, run.Len()-1))}
+	drawn := subject{scenario: s, diagram: diagram.New(s, run, run.Len(), max(0, run.Len()-1))}
 	if run.Len() > 0 {
 		drawn.actor = recorded.Actor(run, run.Len())
 	}

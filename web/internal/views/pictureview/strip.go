@@ -31,7 +31,7 @@ func stripEntries(n scene.Node) (entries []stripEntry) {
 
 // drawStrip draws the name of a node beside its entries, in as many lines as they need. It returns the y below them.
 func (p *pen) drawStrip(y int, name string, entries []stripEntry) int {
-	const lineHeight, left, right = 34, placesLeft + 2*gap, placesLeft + placesRoom - 2*gap
+	const lineHeight, left, right = 34, placesLeft + 2*gap, placesLeft + placesWidth - 2*gap
 	if entries == nil {
 		return y
 	}
@@ -45,7 +45,7 @@ func (p *pen) drawStrip(y int, name string, entries []stripEntry) int {
 			y += lineHeight
 		}
 		if x == left {
-			p.fill(box{placesLeft, y, placesRoom, lineHeight}, radius, paper)
+			p.fill(box{placesLeft, y, placesWidth, lineHeight}, radius, paper)
 		}
 		x += p.drawLine(x, y+6, right-x, small, e.title) + gap
 		x += p.drawLine(x, y+6, right-x, strong, e.value) + gap

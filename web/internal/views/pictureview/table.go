@@ -11,8 +11,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// sectionRoom is the width of a section of columns, in em of the smallest type.
-const sectionRoom textwidth.Em = placesRoom / smallest
+// sectionWidth is the width of a section of columns, in em of the smallest type.
+const sectionWidth textwidth.Em = placesWidth / smallest
 
 // signColour returns the colour of a caption's sign.
 func signColour(sign string) color.RGBA {
@@ -31,28 +31,28 @@ func signColour(sign string) color.RGBA {
 // failure or its cause are always drawn, however many sections they need. Other columns are added only while everything
 // fits in one section: first diverged columns, then answers that the step has changed, then the columns of the page's
 // first section.
-func chooseSections(columns []diagram.Column, room textwidth.Em) (sections [][]diagram.Column) {
+func chooseSections(columns []diagram.Column, width textwidth.Em) (sections [][]diagram.Column) {
 	isChosen := map[string]bool{}
 	used := textwidth.Em(0)
-	take := func(room textwidth.Em, matters func(diagram.Column) bool) {
+	take := func(width textwidth.Em, matters func(diagram.Column) bool) {
 		for _, c := range columns {
-			fits := used == 0 || used+c.Width <= room // the first column is taken however wide it is
+			fits := used == 0 || used+c.Width <= width // the first column is taken however wide it is
 			if matters(c) && !isChosen[c.Key] && fits {
 				isChosen[c.Key] = true
 				used += c.Width
 			}
 		}
 	}
-	unlimited := 1000 * room
+	unlimited := 1000 * width
 	take(unlimited, func(c diagram.Column) bool { return slices.ContainsFunc(c.Places, isFlagged) })
-	take(room, func(c diagram.Column) bool { return signColour(c.Sign) == red })
-	take(room, func(c diagram.Column) bool { return c.Changes != nil && c.Sign != "" && !c.IsLog })
-	take(room, func(c diagram.Column) bool { return c.IsFirst })
+	take(width, func(c diagram.Column) bool { return signColour(c.Sign) == red })
+	take(width, func(c diagram.Column) bool { return c.Changes != nil && c.Sign != "" && !c.IsLog })
+	take(width, func(c diagram.Column) bool { return c.IsFirst })
 	for _, c := range columns {
 		if !isChosen[c.Key] {
 			continue
 		}
-		if sections == nil || widthOf(sections[len(sections)-1])+c.Width > room {
+		if sections == nil || widthOf(sections[len(sections)-1])+c.Width > width {
 			sections = append(sections, nil)
 		}
 		sections[len(sections)-1] = append(sections[len(sections)-1], c)
@@ -84,10 +84,10 @@ func (p *pen) fitColumn(c diagram.Column) diagram.Column {
 		for i := range place.Items {
 			slot = max(slot, p.slotWidth(c, place.Items, i))
 		}
-		c.Width = max(c.Width, min(sectionRoom, textwidth.Em(len(place.Items)*slot+2*gap)/smallest))
+		c.Width = max(c.Width, min(sectionWidth, textwidth.Em(len(place.Items)*slot+2*gap)/smallest))
 		if quote := quoteOf(place); quote != "" {
 			need := p.twoLineWidth(style{regular, smallest, red}, quote) + 7*gap
-			c.Width = max(c.Width, min(sectionRoom, textwidth.Em(need)/smallest))
+			c.Width = max(c.Width, min(sectionWidth, textwidth.Em(need)/smallest))
 		}
 	}
 	return c
@@ -159,7 +159,7 @@ func markInvolved(c diagram.Column) {
 		for i, flag := range flags {
 			switch flag {
 			case scene.Harm:
-				c.Places[row].Items[i].Flag = alsoHarm
+				c.Places[row].Items[i].Flag = alsoFailure
 			case scene.Cause:
 				c.Places[row].Items[i].Flag = alsoCause
 			}
@@ -174,12 +174,12 @@ func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []diagr
 		markInvolved(c)
 		columns[i] = p.fitColumn(c)
 	}
-	sections := chooseSections(columns, sectionRoom)
+	sections := chooseSections(columns, sectionWidth)
 	for _, section := range sections {
 		edges := []int{placesLeft}
 		total := widthOf(section)
 		for i := range section {
-			edges = append(edges, placesLeft+int((placesRoom+2*gap)*widthOf(section[:i+1])/total))
+			edges = append(edges, placesLeft+int((placesWidth+2*gap)*widthOf(section[:i+1])/total))
 		}
 		y = p.drawCaptions(y, edges, section)
 		for row, n := range replicas {
@@ -201,11 +201,11 @@ func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []diagr
 // drawCaptions draws the titles, signs and heads of a section's columns, which begin at edges. It returns the y below them.
 // All heads stand on one line, which the sign of a column without heads may share.
 func (p *pen) drawCaptions(y int, edges []int, section []diagram.Column) int {
-	roomOf := func(i int) int { return edges[i+1] - edges[i] - 2*gap }
+	widthOf := func(i int) int { return edges[i+1] - edges[i] - 2*gap }
 	headsTop := y + titleHeight
 	bottom := y
 	for i, c := range section {
-		below := p.drawTitleAndSign(edges[i], y, roomOf(i), c)
+		below := p.drawTitleAndSign(edges[i], y, widthOf(i), c)
 		bottom = max(bottom, below)
 		if hasHeads(c) {
 			headsTop = max(headsTop, below)
@@ -213,19 +213,19 @@ func (p *pen) drawCaptions(y int, edges []int, section []diagram.Column) int {
 	}
 	for i, c := range section {
 		if hasHeads(c) {
-			bottom = max(bottom, p.drawHeads(edges[i], headsTop, roomOf(i), c))
+			bottom = max(bottom, p.drawHeads(edges[i], headsTop, widthOf(i), c))
 		}
 	}
 	return bottom
 }
 
 // drawTitleAndSign draws the title of a column, with its sign beside it or else below it. It returns the y below them.
-func (p *pen) drawTitleAndSign(x, y, room int, c diagram.Column) int {
+func (p *pen) drawTitleAndSign(x, y, width int, c diagram.Column) int {
 	colour := signColour(c.Sign)
-	if p.drawTitle(x, y, room, c.Title, c.Sign, colour) {
+	if p.drawTitle(x, y, width, c.Title, c.Sign, colour) {
 		return y + titleHeight
 	}
-	return p.drawParagraph(x, y+titleHeight-4, room, 2, style{regular, smallest, colour}, c.Sign) + 4
+	return p.drawParagraph(x, y+titleHeight-4, width, 2, style{regular, smallest, colour}, c.Sign) + 4
 }
 
 func hasHeads(c diagram.Column) bool {
@@ -233,9 +233,9 @@ func hasHeads(c diagram.Column) bool {
 }
 
 // drawHeads draws the names of a column's slots, and returns the y below them.
-func (p *pen) drawHeads(x, y, room int, c diagram.Column) int {
+func (p *pen) drawHeads(x, y, width int, c diagram.Column) int {
 	small := style{regular, smallest, dim}
-	each := room / len(c.Heads)
+	each := width / len(c.Heads)
 	isCrowded := slices.ContainsFunc(c.Heads, func(head string) bool { return p.measure(small, head) > each-gap })
 	mostLines := 1
 	for i, head := range c.Heads {
@@ -247,7 +247,7 @@ func (p *pen) drawHeads(x, y, room int, c diagram.Column) int {
 		}
 		lines := p.wrap(each, 2, small, head)
 		for n, line := range lines {
-			p.drawCentred(x+i*room/len(c.Heads), y-4+n*small.size, each, small, line)
+			p.drawCentred(x+i*width/len(c.Heads), y-4+n*small.size, each, small, line)
 		}
 		mostLines = max(mostLines, len(lines))
 	}

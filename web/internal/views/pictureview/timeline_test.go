@@ -19,12 +19,12 @@ func TestCrowdedTimelineKeepsItsPoint(t *testing.T) {
 	}
 	lane.events = append(lane.events, timelineEvent{60, "✕ Command lost", "failure"})
 	p := newPen()
-	placed := p.placeEvents([]timelineLane{lane}, placesRoom)
+	placed := p.placeEvents([]timelineLane{lane}, placesWidth)
 	if len(placed) < 4 || placed[0].look != "cause" || placed[len(placed)-1].look != "failure" {
 		t.Fatalf("the timeline has %v, want at least 4 events, from the cause to the failure", placed)
 	}
 	end := 0
-	for _, e := range slices.Concat(placed, []placedEvent{{x: placesRoom}}) {
+	for _, e := range slices.Concat(placed, []placedEvent{{x: placesWidth}}) {
 		half := p.widestLine(e.lines) / 2
 		if e.x-half < end {
 			t.Errorf("the name of step %d begins at %d, and the one before ends at %d, want no overlap", e.step, e.x-half, end)
@@ -46,7 +46,7 @@ func TestTimelineHasTheEventsOfTheCause(t *testing.T) {
 		{hdds16810.Scenario(), "p=closed", 4, "Pulls block 1"},
 		{hdds17458.Scenario(), "p=report", 3, "Applies purge"},
 	} {
-		placed := newPen().placeEvents(subjectIn(t, c.scenario, c.query).timeline, placesRoom)
+		placed := newPen().placeEvents(subjectIn(t, c.scenario, c.query).timeline, placesWidth)
 		if !slices.ContainsFunc(placed, func(e placedEvent) bool { return e.step == c.step && e.text == c.event }) {
 			t.Errorf("%s lacks step %d, %s: %v", c.query, c.step, c.event, placed)
 		}

@@ -20,7 +20,7 @@ func hasVariables(n scene.Node) bool { return len(n.Places) > 0 && n.Places[0].T
 // the shared ones, and what the step changes. It returns the y below them.
 func (p *pen) drawFile(y int, s subject) int {
 	var processes, shared []scene.Node
-	for _, n := range s.stage.Scene.Outline {
+	for _, n := range s.diagram.Scene.Outline {
 		if n.Size == scene.Wide {
 			shared = append(shared, n)
 		} else if len(n.Places) > 0 {
@@ -39,7 +39,7 @@ func (p *pen) drawFile(y int, s subject) int {
 	}
 	y = p.drawVariableCards(y, s, withoutAligned(shared, aligned))
 	y = p.drawNote(y, s.describeOmitted(omitted))
-	return p.drawEdits(y+gap, s.stage.Scene.Edits)
+	return p.drawEdits(y+gap, s.diagram.Scene.Edits)
 }
 
 // withoutAligned returns the nodes without the variables that the columns already show. It drops a node that has no

@@ -521,7 +521,7 @@ func (v aboutView) claimItem(c engine.Claim, r claims.Row) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = commandLink(c.Counter, v.evidenceURL(r, r.Counter)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = commandLink(c.Control, v.evidenceURL(r, r.Control)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -529,7 +529,7 @@ func (v aboutView) claimItem(c engine.Claim, r claims.Row) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = codeLines(r.Counter.Got).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = codeLines(r.Control.Got).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -25,14 +25,14 @@ import (
 // failurePicture is the drawing of the step at which a report's run goes wrong. Its stage is nil if
 // the report has no such run, or if the model fails.
 type failurePicture struct {
-	stage    templ.Component
+	diagram  templ.Component
 	caption  string
 	timeline templ.Component // of the run up to that step
 	story    templ.Component
 }
 
-// pictureRoom is the width that the columns of the picture have.
-const pictureRoom textwidth.Em = 56
+// pictureWidth is the width that the columns of the picture have.
+const pictureWidth textwidth.Em = 56
 
 func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f failurePicture) {
 	at, ok := places.PictureRun(p, sc)
@@ -50,9 +50,9 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 		}
 		drawing := diagram.New(sc, run.Trace, at.Step, at.Step).Cut(withFlaggedPlaces)
 		line, story := drawStory(p, at)
-		options := diagram.Options{ID: "failure", Label: "the system when it fails", Compact: true, Room: pictureRoom, OnlyPreset: at.Preset}
+		options := diagram.Options{ID: "failure", Label: "the system when it fails", Compact: true, Width: pictureWidth, OnlyPreset: at.Preset}
 		f = failurePicture{
-			stage:    page.Prerender(drawing.Render(options)),
+			diagram:  page.Prerender(drawing.Render(options)),
 			caption:  caption,
 			timeline: page.Prerender(line),
 			story:    page.Prerender(story),
@@ -63,12 +63,12 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 
 // drawStory returns the timeline and the story of a run up to the step of its address. Each event opens its step.
 func drawStory(p *places.Places, at address.Address) (line, story templ.Component) {
-	account := analysis.Analyze(analysis.Replaying(), at)
-	run := timeline.OfForecast(account.Extended)
+	result := analysis.Analyze(analysis.Replaying(), at)
+	run := timeline.OfExtendedRun(result.Extended)
 	link := func(step int, class string, attributes templ.Attributes) templ.Component {
 		return page.Control(page.Link{Href: p.Href(at.At(step))}, class, attributes)
 	}
-	told := commentary.New(verdict.OfEnding(account)).WithTimeline(run)
+	told := commentary.New(verdict.OfEnding(result)).WithTimeline(run)
 	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: at.Step, Control: link}.Render(), told.RenderEvents(link)
 }
 

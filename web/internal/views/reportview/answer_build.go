@@ -77,7 +77,7 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	if patched, ok := j.scenario.Patched(); ok && j.scenario.Bounds != nil {
 		a.bounds = j.scenario.Bounds(patched)
 	}
-	a.Verdict, _ = j.Shipped()
+	a.Verdict, _ = j.Unpatched()
 	if j.HasPatch {
 		whole := j.Judgement
 		whole.Open = slices.Clip(j.Open)
@@ -147,7 +147,7 @@ const nothingKnown = "nothing that we know of"
 func (j judge) placeholderPoint(topic answerTopic) answerPoint {
 	p := answerPoint{Topic: topic, Says: nothingKnown}
 	isCompared := func(u engine.Setup) bool {
-		return j.lookUpRule(u, j.Rule).method == bySearch && j.lookUpRule(withoutPatch(u), j.Rule).method == bySearch
+		return j.lookUpProperty(u, j.Property).method == bySearch && j.lookUpProperty(withoutPatch(u), j.Property).method == bySearch
 	}
 	switch {
 	case topic == topicReproduced || topic == topicFixes:
@@ -171,7 +171,7 @@ func (j judge) addReportSetupResult(a *reportAnswer) {
 	}
 	a.Searched = j.reportSetups[1]
 	r, _ := j.found(a.Searched)
-	switch seen := j.lookUpRule(a.Searched, j.Rule); {
+	switch seen := j.lookUpProperty(a.Searched, j.Property); {
 	case seen.fails():
 		a.OwnSetup = "the bug still shows with the patch"
 	case seen.method == byAbstraction:

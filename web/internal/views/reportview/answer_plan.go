@@ -36,17 +36,17 @@ type plan struct {
 // replayedEntry is an entry with the results of replaying its preset.
 type replayedEntry struct {
 	entry
-	setup           engine.Setup    // the setup whose search is the evidence
-	safe            engine.Setup    // the setup that unlike names
-	run             address.Address // the preset's run; for a fix, with the patch
-	isRerun         bool            // run adds a fix that the preset's own setup lacks
-	breaks          bool            // the run breaks the rule
-	breaksUnpatched bool            // the same events do so without the patch
-	isCost          bool            // the patch changes the cell at the step
-	real            realRun
-	isOtherFix      bool     // the entry is about another version than the patch, which setup and run then have
-	isSafeUnpatched bool     // the recorded events violate nothing without the patch, as a control shows
-	sharedBy        []string // for a regression with a partial upgrade: the titles of the other fixes that have it too
+	setup             engine.Setup    // the setup whose search is the evidence
+	safe              engine.Setup    // the setup that unlike names
+	run               address.Address // the preset's run; for a fix, with the patch
+	isRerun           bool            // run adds a fix that the preset's own setup lacks
+	violates          bool            // the run breaks the rule
+	violatesUnpatched bool            // the same events do so without the patch
+	isCost            bool            // the patch changes the cell at the step
+	real              realRun
+	isOtherFix        bool     // the entry is about another version than the patch, which setup and run then have
+	isSafeUnpatched   bool     // the recorded events violate nothing without the patch, as a control shows
+	sharedBy          []string // for a regression with a partial upgrade: the titles of the other fixes that have it too
 }
 
 // newPlan replays the presets of the entries. It panics if the model does.
@@ -75,7 +75,7 @@ func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement, table *check
 			r.setup = setup
 			r.isOtherFix = true
 		}
-		err := r.resolveAndReplay(p, s, j.Rule)
+		err := r.resolveAndReplay(p, s, j.Property)
 		if err == nil {
 			err = r.useRecording(s, pl.compared)
 		}
@@ -90,7 +90,7 @@ func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement, table *check
 	pl.regressions = map[string]bool{}
 	for _, preset := range s.Presets {
 		if preset.IsLimit() {
-			pl.limits[preset.Name] = harmAddress(p, s, preset)
+			pl.limits[preset.Name] = failureAddress(p, s, preset)
 		}
 		if setup, events, _ := s.Preset(preset.Name); isRegression(setup, events) {
 			pl.regressions[preset.Name] = true
@@ -109,11 +109,11 @@ func isRegression(setup engine.Setup, events engine.Schedule) bool {
 	if setup != withPatch(setup) || setup == withoutPatch(setup) {
 		return false
 	}
-	account := analysis.Analyze(analysis.Replaying(), address.Of(setup.Scenario(), setup, events))
-	added := account.Contrast().Added
+	result := analysis.Analyze(analysis.Replaying(), address.Of(setup.Scenario(), setup, events))
+	added := result.Contrast().Added
 	// Check that the property holds without the patch. A property may name only the first node that violates it, so a
 	// failure on another node would otherwise look like a new one.
-	return added != nil && !violates(withoutPatch(setup), events, added.Property) && !account.Summarize(added.Step).IsOtherProblem
+	return added != nil && !violates(withoutPatch(setup), events, added.Property) && !result.Summarize(added.Step).IsOtherProblem
 }
 
 // resolveAndReplay looks up what the entry names, and replays its preset.
@@ -121,7 +121,7 @@ func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, f
 	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == r.preset })
 	switch {
 	case i >= 0:
-		r.rule = cmp.Or(r.rule, s.Presets[i].Headline)
+		r.property = cmp.Or(r.property, s.Presets[i].Headline)
 		if err := r.replayPreset(p, s, s.Presets[i]); err != nil {
 			return err
 		}
@@ -130,7 +130,7 @@ func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, f
 	case r.search == "":
 		return errors.New("it names no preset and no search")
 	}
-	r.rule = cmp.Or(r.rule, fixRule)
+	r.property = cmp.Or(r.property, fixRule)
 	if r.search != "" {
 		if r.setup, err = s.Setup(r.search); err != nil {
 			return err
@@ -156,7 +156,7 @@ func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, prese
 	own, events, _ := s.Preset(preset.Name)
 	searched := r.setup
 	r.setup = own
-	r.run = harmAddress(p, s, preset)
+	r.run = failureAddress(p, s, preset)
 	if r.topic == topicFixes {
 		var err error
 		if own, events, err = r.adjustRun(s, preset, events); err != nil {
@@ -178,8 +178,8 @@ func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, prese
 	}
 	with := engine.Replay(r.setup.Machine(), events)
 	without := engine.Replay(withoutPatch(own).Machine(), events)
-	r.breaks = fix.Breaks(with, r.rule) == fix.Yes
-	r.breaksUnpatched = fix.Breaks(without, r.rule) == fix.Yes
+	r.violates = fix.Violates(with, r.property) == fix.Yes
+	r.violatesUnpatched = fix.Violates(without, r.property) == fix.Yes
 	if r.cell != "" && r.step > 0 && r.step <= with.Len() {
 		r.run = r.run.At(r.step).Beside(withoutPatch(own))
 		r.isCost = slices.Contains(compare.Cells(with.View(r.step), without.View(r.step)), r.cell)
@@ -190,10 +190,10 @@ func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, prese
 // replayReportRun uses the report's run as the evidence for a fix other than the patch. It does so only if that run
 // fails unpatched in the entry's settings. A published site has no search results for those settings.
 func (r *replayedEntry) replayReportRun(s *engine.Scenario) {
-	if _, events, err := s.Preset(engine.ReportPresetName); err == nil && violates(withoutPatch(r.setup), events, r.rule) {
+	if _, events, err := s.Preset(engine.ReportPresetName); err == nil && violates(withoutPatch(r.setup), events, r.property) {
 		r.run = address.Of(s, r.setup, events)
-		r.breaksUnpatched = true
-		r.breaks = violates(r.setup, events, r.rule)
+		r.violatesUnpatched = true
+		r.violates = violates(r.setup, events, r.property)
 	}
 }
 
@@ -254,8 +254,8 @@ func continueToEnd(run address.Address) address.Address {
 	return run
 }
 
-// harmAddress returns the address of the step at which a preset shows its failure or its cost.
-func harmAddress(p *places.Places, s *engine.Scenario, preset engine.Preset) address.Address {
+// failureAddress returns the address of the step at which a preset shows its failure or its cost.
+func failureAddress(p *places.Places, s *engine.Scenario, preset engine.Preset) address.Address {
 	at, _ := places.LimitRun(p, s, preset.Name)
 	if preset.CostAt > 0 {
 		return at.At(preset.CostAt)
@@ -265,7 +265,7 @@ func harmAddress(p *places.Places, s *engine.Scenario, preset engine.Preset) add
 
 func withPatch(u engine.Setup) engine.Setup { return withRole(u, engine.SetupPatched) }
 
-func withoutPatch(u engine.Setup) engine.Setup { return withRole(u, engine.SetupShipped) }
+func withoutPatch(u engine.Setup) engine.Setup { return withRole(u, engine.SetupUnpatched) }
 
 func withRole(u engine.Setup, role engine.SetupRole) engine.Setup {
 	if other, ok := compare.WithRole(u, role); ok {

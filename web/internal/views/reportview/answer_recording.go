@@ -34,13 +34,13 @@ func (r *replayedEntry) useRecording(s *engine.Scenario, c compared.Comparison) 
 	// A stall need not violate the property in a replay, because the model may end it by a fair event that the real
 	// build never took. So accept a recording that still waits for its goal, if the entry also cites a control run.
 	// The control shows that the wait was not just a passing one.
-	isStalled := r.control != "" && isUnmet(run, r.rule)
+	isStalled := r.control != "" && isUnmet(run, r.property)
 	switch {
 	case slices.ContainsFunc(s.Switches, func(sw engine.Switch) bool { return sw.Version && run.Setup.Get(sw.Key) != r.setup.Get(sw.Key) }):
 		return errors.New("its recording has other versions")
-	case r.topic == topicFixes && violates(run.Setup, run.Schedule, r.rule):
+	case r.topic == topicFixes && violates(run.Setup, run.Schedule, r.property):
 		return errors.New("its recording violates the property")
-	case r.topic != topicFixes && !isCost && !isStalled && !violates(run.Setup, run.Schedule[:run.Step], r.rule):
+	case r.topic != topicFixes && !isCost && !isStalled && !violates(run.Setup, run.Schedule[:run.Step], r.property):
 		return errors.New("its recording does not violate the property")
 	}
 	if r.control != "" {
@@ -48,10 +48,10 @@ func (r *replayedEntry) useRecording(s *engine.Scenario, c compared.Comparison) 
 		if err != nil {
 			return err
 		}
-		if controlBuild != build || isUnmet(control, r.rule) || violates(control.Setup, control.Schedule, r.rule) {
+		if controlBuild != build || isUnmet(control, r.property) || violates(control.Setup, control.Schedule, r.property) {
 			return errors.New("its control violates the property too, or is of another build")
 		}
-		r.isSafeUnpatched = control.Setup == withoutPatch(run.Setup) && !violates(control.Setup, run.Schedule, r.rule)
+		r.isSafeUnpatched = control.Setup == withoutPatch(run.Setup) && !violates(control.Setup, run.Schedule, r.property)
 	}
 	if slices.Equal(run.Schedule, r.run.Schedule) {
 		run.Preset = r.run.Preset // this gives a shorter link, and gives the run its title
@@ -96,12 +96,12 @@ func findRecordedRun(s *engine.Scenario, c compared.Comparison, citation string)
 }
 
 // isUnmet reports whether a liveness property still awaits its goal at the step of an address.
-func isUnmet(run address.Address, rule string) bool {
+func isUnmet(run address.Address, property string) bool {
 	return slices.ContainsFunc(engine.Replay(run.Setup.Machine(), run.Schedule).Steps[run.Step].Verdicts, func(v engine.Verdict) bool {
-		return v.Property == rule && v.Kind == engine.KindEventually && v.Reason != ""
+		return v.Property == property && v.Kind == engine.KindEventually && v.Reason != ""
 	})
 }
 
-func violates(setup engine.Setup, events engine.Schedule, rule string) bool {
-	return fix.Breaks(engine.Replay(setup.Machine(), events), rule) == fix.Yes
+func violates(setup engine.Setup, events engine.Schedule, property string) bool {
+	return fix.Violates(engine.Replay(setup.Machine(), events), property) == fix.Yes
 }

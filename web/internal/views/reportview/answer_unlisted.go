@@ -21,11 +21,11 @@ func (j judge) refutedProofs() []answerPoint {
 		if proof.Kept != fix.No {
 			continue
 		}
-		p := answerPoint{Topic: topicLeaves, Says: "“" + proof.Title + "” is violated", Method: bySearch, setup: proof.Setup, rule: proof.Rule}
+		p := answerPoint{Topic: topicLeaves, Says: "“" + proof.Title + "” is violated", Method: bySearch, setup: proof.Setup, property: proof.Property}
 		if proof.Settings != "" {
 			p.Says += " (" + setupwords.Case(proof.Setup) + ")"
 		}
-		if a, _ := j.snapshot.Search(proof.Setup).Result.Answer(proof.Rule); a.Found() {
+		if a, _ := j.snapshot.Search(proof.Setup).Result.Answer(proof.Property); a.Found() {
 			p.Run = places.FoundRun(proof.Setup, a.Schedule)
 		}
 		all = append(all, p)
@@ -44,7 +44,7 @@ func (j judge) unlistedLimits() []answerPoint {
 		e.topic = topicLeaves
 		e.says = strings.TrimSuffix(o.Says, ".")
 		e.preset = o.Preset
-		e.rule = o.Rule
+		e.property = o.Property
 		if i := slices.IndexFunc(j.scenario.Presets, func(p engine.Preset) bool { return p.Name == o.Preset }); i >= 0 {
 			e.says = describePreset(j.scenario, j.scenario.Presets[i]) // unlike o.Says, the title is not capitalized
 		}
@@ -73,12 +73,12 @@ func (j judge) regressionPoints() []answerPoint {
 	var all []answerPoint
 	told := map[string]bool{}
 	for _, o := range j.Open {
-		told[o.Rule] = told[o.Rule] || o.Origin.IsAdded()
+		told[o.Property] = told[o.Property] || o.Origin.IsAdded()
 	}
 	for _, setup := range j.patched {
 		r, _ := j.found(setup)
 		for _, a := range r.Answers {
-			if !a.Failed() || told[a.Name] || !j.lookUpRule(withoutPatch(setup), a.Name).isProven() {
+			if !a.Failed() || told[a.Name] || !j.lookUpProperty(withoutPatch(setup), a.Name).isProven() {
 				continue
 			}
 			told[a.Name] = true
@@ -89,7 +89,7 @@ func (j judge) regressionPoints() []answerPoint {
 				}
 			}
 			run := places.FoundRun(setup, a.Schedule)
-			all = append(all, answerPoint{Topic: topicWorsens, Says: says, Run: run, Method: bySearch, setup: setup, rule: a.Name, isUnlisted: true})
+			all = append(all, answerPoint{Topic: topicWorsens, Says: says, Run: run, Method: bySearch, setup: setup, property: a.Name, isUnlisted: true})
 		}
 	}
 	return all
@@ -98,7 +98,7 @@ func (j judge) regressionPoints() []answerPoint {
 // failingSetups returns the setups in which the patch is known to violate the property by which it is judged.
 func (j judge) failingSetups() (all []engine.Setup) {
 	for _, setup := range j.patchedSetups() {
-		if j.lookUpRule(setup, j.Rule).fails() {
+		if j.lookUpProperty(setup, j.Property).fails() {
 			all = append(all, setup)
 		}
 	}
@@ -108,7 +108,7 @@ func (j judge) failingSetups() (all []engine.Setup) {
 // unlistedFailures returns a point for each failing setup that none of the listed points covers.
 func (j judge) unlistedFailures(listed []answerPoint) (all []answerPoint) {
 	for _, setup := range j.failingSetups() {
-		if !isCovered(setup, j.Rule, listed) {
+		if !isCovered(setup, j.Property, listed) {
 			all = append(all, j.failurePoint(setup))
 		}
 	}
@@ -118,25 +118,25 @@ func (j judge) unlistedFailures(listed []answerPoint) (all []answerPoint) {
 // isCovered reports whether one of the points already describes the violation of a property in a patched setup. A
 // point does so if it is about that setup, or if its run fails in that setup too. For example, a run with one crash
 // also fails in a setup that allows two crashes.
-func isCovered(setup engine.Setup, rule string, points []answerPoint) bool {
+func isCovered(setup engine.Setup, property string, points []answerPoint) bool {
 	alike := slices.DeleteFunc(slices.Clone(points), func(p answerPoint) bool {
-		return p.Doubt != "" || p.rule != rule || p.isAboutFix() || p.Topic == topicReproduced
+		return p.Doubt != "" || p.property != property || p.isAboutFix() || p.Topic == topicReproduced
 	})
 	if slices.ContainsFunc(alike, func(p answerPoint) bool { return p.setup == setup }) {
 		return true
 	}
 	return slices.ContainsFunc(alike, func(p answerPoint) bool {
-		return p.HasRun() && p.Run.Setup == withPatch(p.Run.Setup) && violates(setup, p.Run.Schedule, rule)
+		return p.HasRun() && p.Run.Setup == withPatch(p.Run.Setup) && violates(setup, p.Run.Schedule, property)
 	})
 }
 
 // failurePoint returns the point about a failing setup. It is a regression only if the unpatched version is proven to
 // hold there.
 func (j judge) failurePoint(setup engine.Setup) answerPoint {
-	seen := j.lookUpRule(setup, j.Rule)
-	p := answerPoint{Topic: topicLeaves, Method: seen.method, setup: setup, rule: j.Rule, isUnlisted: true}
+	seen := j.lookUpProperty(setup, j.Property)
+	p := answerPoint{Topic: topicLeaves, Method: seen.method, setup: setup, property: j.Property, isUnlisted: true}
 	p.Says = fmt.Sprintf("“%s” is violated (%s)", seen.Title, setupwords.Case(setup))
-	if j.lookUpRule(withoutPatch(setup), j.Rule).isProven() {
+	if j.lookUpProperty(withoutPatch(setup), j.Property).isProven() {
 		p.Topic = topicWorsens
 	}
 	if !seen.Found() {
@@ -152,8 +152,8 @@ func (j judge) failurePoint(setup engine.Setup) answerPoint {
 	case excuse.Awaited != "":
 		p.Kind = fix.Note
 		p.Says += " while the run waits for " + excuse.Awaited
-	case excuse.Budget != "":
-		p.Says += ", but the shortest counterexample only reaches a bound: " + excuse.Budget
+	case excuse.Bound != "":
+		p.Says += ", but the shortest counterexample only reaches a bound: " + excuse.Bound
 	case excuse.IsOtherProblem:
 		p.Kind = fix.OtherBug
 	}

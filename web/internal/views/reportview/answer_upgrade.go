@@ -29,7 +29,7 @@ func (r *replayedEntry) fixesThatFailToo(table *checktable.Table) (titles []stri
 		setup, err := unpatched.With(slices.DeleteFunc(everywhere.Against(unpatched), func(a engine.Assignment) bool {
 			return !slices.Contains(upgraded, componentOf(mixed.Scenario(), a))
 		})...)
-		if err == nil && violates(setup, r.run.Schedule, r.rule) {
+		if err == nil && violates(setup, r.run.Schedule, r.property) {
 			titles = append(titles, column.Title)
 		}
 	}

@@ -12,12 +12,12 @@ import (
 // abstractProof returns the proof on a setup's abstraction. It returns false if the model itself has
 // a complete search, or has contradicted the proof.
 func (v checkView) abstractProof(setup engine.Setup) (results.Proof, bool) {
-	if v.Search(setup).Progress.Broken != "" {
+	if v.Search(setup).Progress.Violated != "" {
 		return results.Proof{}, false
 	}
-	isBroken := func(a explore.Answer) bool { return a.Verdict == engine.Broken }
+	isViolated := func(a explore.Answer) bool { return a.Verdict == engine.Broken }
 	for _, r := range []explore.Result{v.Search(setup).Result, v.simulationOf(setup).Result} {
-		if r.Complete || r.Panic != nil || slices.ContainsFunc(r.Answers, isBroken) {
+		if r.Complete || r.Panic != nil || slices.ContainsFunc(r.Answers, isViolated) {
 			return results.Proof{}, false
 		}
 	}

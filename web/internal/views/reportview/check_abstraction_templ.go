@@ -67,7 +67,7 @@ func (v checkView) abstractionTable(proof results.Proof) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = v.ruleCell(v.Setup, p.Title).onOneLine().tableCell().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.propertyCell(v.Setup, p.Title).onOneLine().tableCell().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

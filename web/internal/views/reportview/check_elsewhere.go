@@ -32,7 +32,7 @@ func (v checkView) objectionElsewhere() (o objection, ok bool) {
 			continue
 		}
 		o.says = "with other settings, a property is violated"
-		o.isAtBound = v.excuseOf(f.Setup, f.Answer).Budget != ""
+		o.isAtBound = v.excuseOf(f.Setup, f.Answer).Bound != ""
 		if f.Answer.Found() {
 			o.run = address.Of(f.Setup.Scenario(), f.Setup, f.Answer.Schedule)
 		}

@@ -16,12 +16,12 @@ const latentDefect = "latent defect"
 var onlyLatentDefect = fix.Sign{Mark: "▲", Tone: fix.Warning, Says: "Only a latent defect was found in this case."}
 
 // isCause reports whether a rule describes a cause, and not a failure.
-func (v checkView) isCause(setup engine.Setup, rule string) (is bool) {
+func (v checkView) isCause(setup engine.Setup, property string) (is bool) {
 	sc := setup.Scenario()
 	if sc.Ending == nil {
 		return false
 	}
-	marksCause := func(r engine.RuleEnding) bool { return r.Name == rule && r.IsCause }
+	marksCause := func(r engine.RuleEnding) bool { return r.Name == property && r.IsCause }
 	v.containFailure(func() { is = slices.ContainsFunc(sc.Ending(setup).Rules, marksCause) })
 	return is
 }
@@ -30,7 +30,7 @@ func (v checkView) isCause(setup engine.Setup, rule string) (is bool) {
 // those about a cause.
 func (v checkView) failuresIn(r explore.Result) (all []explore.Answer) {
 	for _, a := range r.Answers {
-		if a.Failed() && !a.Unpromised && !v.isCause(v.Setup, a.Name) {
+		if a.Failed() && !a.Optional && !v.isCause(v.Setup, a.Name) {
 			all = append(all, a)
 		}
 	}
@@ -47,11 +47,11 @@ func (v checkView) hasOnlyLatentDefect(r explore.Result) bool {
 func (v checkView) describeLatentDefect(r explore.Result) string {
 	var titles []string
 	for _, a := range r.Answers {
-		if a.Failed() && !a.Unpromised {
+		if a.Failed() && !a.Optional {
 			titles = append(titles, a.Title)
 		}
 	}
-	says := "It violates " + fix.QuoteRules(titles) + "."
+	says := "It violates " + fix.QuoteProperties(titles) + "."
 	if r.Unknown() {
 		says += " The search was stopped after " + explore.States(r.States) + ", so it may have missed a failure."
 	}

@@ -49,7 +49,7 @@ func (v checkView) reservations() []reservation {
 	v.containFailure(func() {
 		for _, f := range v.Table.Shared(v.searchResultOf) {
 			isTold := slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool { return v.tellsOf(p, f) })
-			if !isTold && !(f.IsFailure() && v.Grid.HasRowFor(f.Run.Setup, f.Rule)) {
+			if !isTold && !(f.IsFailure() && v.Grid.HasRowFor(f.Run.Setup, f.Property)) {
 				r := v.resultOfFinding(f)
 				all = addReservation(all, reservation{label: sharedLabel}, reservationClause{says: sentences.Sentence(r.Says), href: r.Href})
 			}
@@ -65,7 +65,7 @@ func (v checkView) isInGrid(p answerPoint) bool {
 			return row.Cells[rollout.PatchColumn].Sign.IsFailure()
 		}
 	}
-	return p.Kind != fix.OtherBug && p.Kind != fix.StatedCost && v.Grid.HasRowFor(p.setup, p.rule)
+	return p.Kind != fix.OtherBug && p.Kind != fix.StatedCost && v.Grid.HasRowFor(p.setup, p.property)
 }
 
 // upgradeReservations returns what the page says about upgrading one node at a time. If the report has a regression
@@ -100,6 +100,6 @@ func (v checkView) tellsOf(p answerPoint, f checktable.Finding) bool {
 			return false
 		}
 	}
-	a, _ := v.Search(f.Run.Setup).Result.Answer(p.rule)
+	a, _ := v.Search(f.Run.Setup).Result.Answer(p.property)
 	return a.Failed()
 }

@@ -153,20 +153,20 @@ func TestOverlapOf16832IsAFindingAndABound(t *testing.T) {
 	}
 }
 
-func TestVersionsOf17458PromiseNoTerminationRightly(t *testing.T) {
+func TestVersionsOf17458RequireNoTerminationRightly(t *testing.T) {
 	v := checkOf(t, "hdds-17458")
-	promises := 0
+	required := 0
 	for _, version := range v.Setup.Scenario().Switches[0].Choices {
 		if !strings.Contains(version.Closes, "no OM terminates") {
 			continue
 		}
-		promises++
+		required++
 		setup, err := v.Setup.Scenario().Setup("log=new-bucket om1=" + version.Key + " om2=" + version.Key)
 		if a, _ := v.Search(setup).Result.Answer("no-termination"); err != nil || a.Verdict != engine.Holds {
 			t.Errorf("%s is said to fix %q, but with a new bucket the search says %v %v", version.Key, version.Closes, a.Verdict, err)
 		}
 	}
-	if promises == 0 {
+	if required == 0 {
 		t.Error("no version makes that promise")
 	}
 }

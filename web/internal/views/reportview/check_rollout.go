@@ -62,11 +62,11 @@ func (v checkView) mixedRemark() string {
 	says := ""
 	switch {
 	case len(sharers) == 1:
-		says = "The fix " + fix.QuoteRules(sharers) + " shares this problem."
+		says = "The fix " + fix.QuoteProperties(sharers) + " shares this problem."
 	case len(sharers) > 1 && len(sharers) == len(v.Table.Grid.Columns[rollout.PatchColumn+1:]):
 		says = "The other fixes share this problem."
 	case len(sharers) > 1:
-		says = "The fixes " + fix.QuoteRules(sharers) + " share this problem."
+		says = "The fixes " + fix.QuoteProperties(sharers) + " share this problem."
 	}
 	return strings.TrimSpace(v.Table.Remark + " " + says)
 }

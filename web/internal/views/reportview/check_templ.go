@@ -1362,7 +1362,7 @@ func (v checkView) allCasesTable() templ.Component {
 				return templ_7745c5c3_Err
 			}
 			for _, title := range v.Columns {
-				templ_7745c5c3_Err = v.ruleCell(u, title).tableCell().Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = v.propertyCell(u, title).tableCell().Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -1606,9 +1606,9 @@ func (v checkView) searchDetails() templ.Component {
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var78 string
-				templ_7745c5c3_Var78, templ_7745c5c3_Err = templ.JoinStringErrs(v.explainRuleResult(a))
+				templ_7745c5c3_Var78, templ_7745c5c3_Err = templ.JoinStringErrs(v.explainPropertyResult(a))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check.templ`, Line: 254, Col: 161}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check.templ`, Line: 254, Col: 165}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var78))
 				if templ_7745c5c3_Err != nil {
@@ -1655,7 +1655,7 @@ func (v checkView) searchDetails() templ.Component {
 					return templ_7745c5c3_Err
 				}
 				if isCompared {
-					templ_7745c5c3_Err = v.ruleCell(unpatched, a.Title).tableCell().Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = v.propertyCell(unpatched, a.Title).tableCell().Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

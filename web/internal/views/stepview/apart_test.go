@@ -53,21 +53,21 @@ func (c *markCheck) wantBothKinds() {
 func (c *markCheck) checkPage(at address.Address) *Page {
 	p := c.reader.pageAt(at)
 	var markup strings.Builder
-	if err := board.View(p.Stage).Render(c.Context(), &markup); err != nil {
+	if err := board.View(p.Board).Render(c.Context(), &markup); err != nil {
 		c.Fatal(err)
 	}
 	pair := parseElement(c.T, markup.String())
-	stages := pair.findAll("stage")
+	diagrams := pair.findAll("stage")
 	sides := [2]map[string]drawnPlace{}
 	for i := range sides {
-		sides[i] = readPlaces(stages[i], p.Runs[i].Stage().Scene)
+		sides[i] = readPlaces(diagrams[i], p.Runs[i].Diagram().Scene)
 	}
 	marksAny := false
 	for i, own := range sides {
 		for key, place := range own {
 			marksAny = marksAny || slices.ContainsFunc(place.cells, func(cell drawnCell) bool { return cell.isMarked })
 			twin, isDrawn := sides[1-i][key]
-			if !isDrawn && hasPlace(p.Runs[1-i].Stage().Scene, key) {
+			if !isDrawn && hasPlace(p.Runs[1-i].Diagram().Scene, key) {
 				continue // with other settings or versions, the other row may have no room for this column
 			}
 			c.checkPlace(fmt.Sprintf("%s: in run %d, %s", at, i+1, key), place, twin)
@@ -141,9 +141,9 @@ var (
 )
 
 // readPlaces returns the places of a rendered stage by "node/place". drawing is its scene.
-func readPlaces(stage *element, drawing scene.Scene) map[string]drawnPlace {
+func readPlaces(drawn *element, drawing scene.Scene) map[string]drawnPlace {
 	all := map[string]drawnPlace{}
-	for _, place := range stage.findAll("place") {
+	for _, place := range drawn.findAll("place") {
 		node := place.closest(func(e *element) bool { return e.attributes["data-node"] != "" }).attributes["data-node"]
 		id := place.attributes["data-place"]
 		isLog := place.closest(func(e *element) bool { return e.has("entries") }) != nil

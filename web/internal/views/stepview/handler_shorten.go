@@ -35,8 +35,8 @@ func (h *Handler) findViolation(a address.Address, property string) (violation, 
 			Sentence: fmt.Sprintf("Runs can be shortened up to %d steps. This one has %d.", steprun.MaxShortenEvents, a.Step)}
 	}
 	run := h.knownRun(a)
-	name, ok := brokenRule(run, property)
-	if title := brokenUnpromisedRule(run); !ok && title != "" {
+	name, ok := violatedProperty(run, property)
+	if title := violatedOptionalProperty(run); !ok && title != "" {
 		return violation{}, httpx.NewError(http.StatusOK, "This violation is expected",
 			fmt.Sprintf("Step %d violates “%s”, but this version is not required to satisfy that property.", a.Step, title),
 			page.NavLink{Label: "Back to the step", Href: h.Href(a.At(a.Step))})
@@ -87,17 +87,17 @@ func (h *Handler) shorten(ctx context.Context, a address.Address, property strin
 // alreadyMinimalError returns the page for a run from which no event can be left out, as an error
 // for h.Fail to render. The page says whether the given search has found another, shorter run.
 func (h *Handler) alreadyMinimalError(at address.Address, short explore.Shortened) error {
-	ways := []page.NavLink{{Label: "Back to the step", Href: h.Href(at.At(at.Step))}}
+	links := []page.NavLink{{Label: "Back to the step", Href: h.Href(at.At(at.Step))}}
 	switch n := len(short.Shortest); {
 	case short.Least:
 		detail := fmt.Sprintf("All runs with fewer than %d events were checked.", at.Step)
-		return httpx.NewError(http.StatusOK, "There is no shorter counterexample", detail, ways...)
+		return httpx.NewError(http.StatusOK, "There is no shorter counterexample", detail, links...)
 	case n > 0:
 		show := page.NavLink{Label: "Show the shorter run", Href: h.Href(at.Onto(short.Shortest, n))}
 		detail := fmt.Sprintf("It violates the same property after %s.", sentences.Count(n, "event", "events"))
-		return httpx.NewError(http.StatusOK, "Another run is shorter", detail, append([]page.NavLink{show}, ways...)...)
+		return httpx.NewError(http.StatusOK, "Another run is shorter", detail, append([]page.NavLink{show}, links...)...)
 	}
-	return httpx.NewError(http.StatusOK, "This run needs all its events", "It is not known yet whether another run is shorter.", ways...)
+	return httpx.NewError(http.StatusOK, "This run needs all its events", "It is not known yet whether another run is shorter.", links...)
 }
 
 // HandleWhy redirects to the step, whose story says why it fails. Only older links lead here.

@@ -107,7 +107,7 @@ func testNextReachesTheBug(t *testing.T, link string) {
 	if !r.HasFailed() {
 		t.Fatalf("from %s, Next ends at %s without a failure", link, r.Addr())
 	}
-	if r.Account().Summarize(r.Addr().Step).IsOtherProblem {
+	if r.Result().Summarize(r.Addr().Step).IsOtherProblem {
 		t.Errorf("from %s, Next leads to %s, which is not the report's bug", link, r.Addr())
 	}
 }
@@ -121,7 +121,7 @@ func TestNextShowsWhatTheReadersFaultDoes(t *testing.T) {
 	if got := countFaults(r)["crash"]; got != 1 {
 		t.Errorf("Next ends at %s after %d crashes, want only the reader's", r.Addr(), got)
 	}
-	if !r.OwnForecast().HasConverged(r.Addr().Step) {
+	if !r.OwnExtendedRun().HasConverged(r.Addr().Step) {
 		t.Errorf("Next ends at %s, where the replicas have not converged", r.Addr())
 	}
 	if !p.Headline.Banner().IsOutcome {
@@ -155,7 +155,7 @@ func TestNextAddsNoSecondFault(t *testing.T) {
 func TestPendingHaltDoesNotRepeatForever(t *testing.T) {
 	a := parseLink(t, "hdds-17579?v=crash.on&e=el2.cx2")
 	p := newPageReader(t, a.Scenario).endOfTail(a)
-	if !p.hasPendingSearch() || p.Run.OwnForecast().Stop != analysis.InLoop {
+	if !p.hasPendingSearch() || p.Run.OwnExtendedRun().Stop != analysis.InLoop {
 		t.Fatalf("%s must be pending, and end in a loop", p.Run.Addr())
 	}
 	if got := p.Headline.Verdict().More; got != "" {
@@ -243,10 +243,10 @@ func checkEndOfNext(t *testing.T, reader pageReader, start address.Address) {
 // decides the first, and package faults the second.
 func checkWait(t *testing.T, r *steprun.Run) {
 	t.Helper()
-	if !steprun.IsElection(r.Next().WayOn.Event) || r.OwnForecast().End != analysis.Well {
+	if !steprun.IsElection(r.Next().WayOn.Event) || r.OwnExtendedRun().End != analysis.Well {
 		return
 	}
-	if got := r.OwnForecast().Ending(nil).Conclusion.WaitsFor; got != "an election" {
+	if got := r.OwnExtendedRun().Ending(nil).Conclusion.WaitsFor; got != "an election" {
 		t.Errorf("at %s, Next holds an election, but the run waits for %q", r.Addr(), got)
 	}
 }

@@ -19,6 +19,6 @@ func (p *Page) buildChallenge() {
 	p.Title = fmt.Sprintf("%s, %s · Interleave", r.Addr().Scenario.Issue, sentences.Uncapitalize(p.Challenge.BarTitle()))
 	p.Headline = headline.New(p.Runs, p.position, p.Challenge.Facts())
 	p.Next = board.PossibleEvents(p.Runs)
-	p.Stage = board.OfChallenge(r, p.position, p.Next)
+	p.Board = board.OfChallenge(r, p.position, p.Next)
 	p.Tabs = sidepanel.ChallengeTabs(r, p.position)
 }

@@ -372,7 +372,7 @@ func View(p *Page) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = stagePane(p).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = diagramPane(p).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -433,10 +433,10 @@ func View(p *Page) templ.Component {
 	})
 }
 
-// stagePane renders the stage, with the notices and the filters that apply to it.
+// diagramPane renders the stage, with the notices and the filters that apply to it.
 //
 //go:noinline
-func stagePane(p *Page) templ.Component {
+func diagramPane(p *Page) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -482,7 +482,7 @@ func stagePane(p *Page) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = board.View(p.Stage).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = board.View(p.Board).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -493,7 +493,7 @@ func stagePane(p *Page) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = board.View(p.Stage).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = board.View(p.Board).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -510,7 +510,7 @@ func stagePane(p *Page) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = p.Stage.Legend().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = p.Board.Legend().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

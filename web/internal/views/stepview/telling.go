@@ -12,10 +12,10 @@ import (
 type Telling struct {
 	Banner   commentary.Banner
 	Step     int
-	Story    *commentary.Narrative // nil for an opened file
-	Actor    string                // the key of the node that takes the step, or ""
-	Credit   string                // what the run is: a model or a recording, of what, and with whose patch
-	Settings string                // the settings that differ from the default; "" if they are the ticket's
+	Story    *commentary.Commentary // nil for an opened file
+	Actor    string                 // the key of the node that takes the step, or ""
+	Credit   string                 // what the run is: a model or a recording, of what, and with whose patch
+	Settings string                 // the settings that differ from the default; "" if they are the ticket's
 
 	MayExplain bool // the reader has not come from a chapter, which might ask them for the cause
 }
@@ -23,13 +23,13 @@ type Telling struct {
 // Telling returns the words of the page's first run.
 func (p *Page) Telling() Telling {
 	r := p.Run
-	t := Telling{Banner: p.Headline.Banner(), Step: r.Addr().Step, MayExplain: !r.Addr().Left.Is()}
+	t := Telling{Banner: p.Headline.Banner(), Step: r.Addr().Step, MayExplain: !r.Addr().Left.IsSet()}
 	t.Credit = findings.CreditOfRun(r.Addr().Alone(r.IsSecond())).String()
 	if r.Addr().Step > 0 {
 		t.Actor = r.Trace().Event(r.Addr().Step).Component
 	}
-	if r.OwnForecast() != nil {
-		story := r.Narrative()
+	if r.OwnExtendedRun() != nil {
+		story := r.Commentary()
 		t.Story = &story
 		t.Settings = setupwords.Line(setupwords.Settings(r.Setup(), r.Addr().Scenario.Default()))
 	}

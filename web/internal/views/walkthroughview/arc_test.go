@@ -25,11 +25,11 @@ var arcs = map[string]arc{
 	"hdds-16810": {9, "✓✕", "✕✓/✓✕"},
 }
 
-func eachArc(t *testing.T, check func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk)) {
+func eachArc(t *testing.T, check func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough)) {
 	for id := range arcs {
 		t.Run(id, func(t *testing.T) {
 			s := engine.Find(reports, id)
-			whole, err := readLesson(s)
+			whole, err := readWalkthrough(s)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -53,7 +53,7 @@ func isPatched(p walkthrough.Part) bool {
 }
 
 // gridMarks returns the marks of a chapter's experiment, in the form of an [arc].
-func gridMarks(l lessonChapter) string {
+func gridMarks(l shownChapter) string {
 	rows := make([]string, len(l.Experiment.Rows))
 	for row := range rows {
 		for column := range l.Experiment.Columns {
@@ -65,15 +65,15 @@ func gridMarks(l lessonChapter) string {
 
 // TestArc checks the order of a lesson: the failure, a good run, two experiments, and the failure above the patch.
 func TestArc(t *testing.T) {
-	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) {
-		fails := func(l lessonChapter) bool { return l.newStage().Scene.HasFlag(scene.Harm) }
+	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
+		fails := func(l shownChapter) bool { return l.newDiagram().Scene.HasFlag(scene.Harm) }
 		var grids []string
-		showsFailureAbovePatch := func(l lessonChapter) bool {
+		showsFailureAbovePatch := func(l shownChapter) bool {
 			if l.Versus == nil {
 				return false
 			}
 			unpatchedFails := isUnpatched(l.Shown) && fails(l)
-			return unpatchedFails && isPatched(l.Versus.Other) && !l.newOtherStage().Scene.HasFlag(scene.Harm)
+			return unpatchedFails && isPatched(l.Versus.Other) && !l.newOtherDiagram().Scene.HasFlag(scene.Harm)
 		}
 		for _, l := range chaptersOf(t, s, whole) {
 			switch {
@@ -105,7 +105,7 @@ func TestArcComparedValues(t *testing.T) {
 		"hdds-16804": {{"summary", "d1/processed/c1", "0", "1"}},
 		"hdds-16810": {{"summary", "d3/container/bcsid", "4", "0"}},
 	}
-	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) {
+	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
 		if values[s.ID] == nil {
 			t.Error("no values are listed")
 		}
@@ -118,11 +118,11 @@ func TestArcComparedValues(t *testing.T) {
 	})
 }
 
-// eachPointingLesson checks the lessons with an arc, the primer, and the lessons after the five tickets.
-func eachPointingLesson(t *testing.T, check func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk)) {
+// eachPointingWalkthrough checks the lessons with an arc, the primer, and the lessons after the five tickets.
+func eachPointingWalkthrough(t *testing.T, check func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough)) {
 	eachArc(t, check)
 	for _, l := range walkthrough.Course(reports) {
-		read := readLesson
+		read := readWalkthrough
 		if l.IsPrimer {
 			read = walkthrough.ReadPrimer
 		} else if l.Number <= 5 {
@@ -138,10 +138,10 @@ func eachPointingLesson(t *testing.T, check func(t *testing.T, s *engine.Scenari
 	}
 }
 
-func stageHTML(t *testing.T, l lessonChapter) string {
+func diagramHTML(t *testing.T, l shownChapter) string {
 	t.Helper()
 	var html strings.Builder
-	if err := l.renderStage(l.newStage(), "").Render(t.Context(), &html); err != nil {
+	if err := l.renderDiagram(l.newDiagram(), "").Render(t.Context(), &html); err != nil {
 		t.Fatal(err)
 	}
 	return html.String()
@@ -149,10 +149,10 @@ func stageHTML(t *testing.T, l lessonChapter) string {
 
 func TestArcOutlinesAtMostTwo(t *testing.T) {
 	outline := regexp.MustCompile(`class="place [^"]*\bfront\b`)
-	eachPointingLesson(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) {
+	eachPointingWalkthrough(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
 		total := 0
 		for _, l := range chaptersOf(t, s, whole) {
-			n := len(outline.FindAllString(stageHTML(t, l), -1))
+			n := len(outline.FindAllString(diagramHTML(t, l), -1))
 			total += n
 			if n > 2 {
 				t.Errorf("%s outlines %d places, want at most 2", l.at, n)
@@ -167,10 +167,10 @@ func TestArcOutlinesAtMostTwo(t *testing.T) {
 // TestArcWordsHaveTargets checks that the stage draws all that the text beside it points at.
 func TestArcWordsHaveTargets(t *testing.T) {
 	pointer := regexp.MustCompile(`data-names-(\w+)="([^"]*)"`)
-	eachPointingLesson(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) {
+	eachPointingWalkthrough(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
 		total := 0
 		for _, l := range chaptersOf(t, s, whole) {
-			html := stageHTML(t, l)
+			html := diagramHTML(t, l)
 			for _, m := range pointer.FindAllStringSubmatch(l.premiseHTML()+l.narrationHTML(), -1) {
 				attribute := strings.Replace(m[1], "cells", "(shows|value)", 1)
 				for key := range strings.FieldsSeq(m[2]) {
@@ -189,13 +189,13 @@ func TestArcWordsHaveTargets(t *testing.T) {
 
 // TestArcOutlinesHaveWords checks that some words of a main chapter point at each place that it outlines.
 func TestArcOutlinesHaveWords(t *testing.T) {
-	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) {
+	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
 		for _, l := range chaptersOf(t, s, whole) {
 			if l.Maintainers {
 				continue
 			}
 			text := l.premiseHTML() + l.narrationHTML()
-			for _, n := range l.newStage().Scene.Nodes {
+			for _, n := range l.newDiagram().Scene.Nodes {
 				for _, p := range n.Places {
 					if l.shownPart().Outlines(n, p) && !pointsAt(text, n, p) {
 						t.Errorf("%s outlines %s of %s, at which no words point", l.at, p.Title, n.Key)

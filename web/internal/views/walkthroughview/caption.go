@@ -11,11 +11,11 @@ import (
 )
 
 // isAtRest reports whether a chapter of a lesson shows the end of its steps.
-func (l lessonChapter) isAtRest() bool { return !l.at.Way && !l.isReaderNote() }
+func (l shownChapter) isAtRest() bool { return !l.at.HasStep && !l.isReaderNote() }
 
 // captionsShownStep reports whether the event of the step shown is the caption of the stage. That is so in a reader's
 // note, and while a chapter's steps play, but only if the stage draws the event's node.
-func (l lessonChapter) captionsShownStep() bool {
+func (l shownChapter) captionsShownStep() bool {
 	if l.isAtRest() || l.Overview {
 		return false
 	}
@@ -24,7 +24,7 @@ func (l lessonChapter) captionsShownStep() bool {
 }
 
 // restingCaption returns the caption of a chapter whose steps have played, or "".
-func (l lessonChapter) restingCaption() string {
+func (l shownChapter) restingCaption() string {
 	if step := l.captionedStep(); step > 0 {
 		return l.stepSentence(step)
 	}
@@ -35,7 +35,7 @@ func (l lessonChapter) restingCaption() string {
 // has changed the picture, or that the patch has altered. Later steps are about things that the reader cannot see.
 // The steps of a node with which the title begins come first. If there is no such step, the last one counts if the
 // timeline names it. A summary has no caption, since one step does not describe its two runs.
-func (l lessonChapter) captionedStep() int {
+func (l shownChapter) captionedStep() int {
 	played := l.playbackRange()
 	if !l.isAtRest() || l.Overview || l.Summary {
 		return 0
@@ -66,9 +66,9 @@ func (l lessonChapter) captionedStep() int {
 
 // isAlteredByPatch reports whether a step that changes nothing drawn goes differently without the patch: it has other
 // words there, or changes the picture. Such a step is the point of its chapter, as "d3 keeps BCSID 0" is.
-func (l lessonChapter) isAlteredByPatch(step int) bool {
+func (l shownChapter) isAlteredByPatch(step int) bool {
 	part := l.shownPart()
-	setup, ok := compare.WithRole(part.At.Setup, engine.SetupShipped)
+	setup, ok := compare.WithRole(part.At.Setup, engine.SetupUnpatched)
 	if !ok || setup == part.At.Setup {
 		return false
 	}
@@ -78,7 +78,7 @@ func (l lessonChapter) isAlteredByPatch(step int) bool {
 }
 
 // changesPicture reports whether a step of a run changes a value, a role or a condition that the chapter draws.
-func (l lessonChapter) changesPicture(run engine.Trace, step int) bool {
+func (l shownChapter) changesPicture(run engine.Trace, step int) bool {
 	return !slices.Equal(l.drawnContents(run, step-1), l.drawnContents(run, step))
 }
 
@@ -91,7 +91,7 @@ type content struct {
 }
 
 // drawnContents returns all that the chapter would draw of a step of a run, without highlights.
-func (l lessonChapter) drawnContents(run engine.Trace, step int) (all []content) {
+func (l shownChapter) drawnContents(run engine.Trace, step int) (all []content) {
 	part := l.shownPart()
 	drawing, ok := run.Scene(step)
 	if !ok {

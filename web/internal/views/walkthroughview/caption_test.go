@@ -15,7 +15,7 @@ func reportOf(id string) *engine.Scenario {
 
 // A chapter names an event while its steps play and afterwards, but not if it has no steps.
 func TestEventIsCaptionOnlyOfSteps(t *testing.T) {
-	open := lessons(t)
+	open := walkthroughs(t)
 	for chapter, want := range map[string]bool{"deletes?k=3": true, "deletes": true, "decides?answer=shown": true, "harm": false} {
 		l := open(chapter)
 		if got := l.captionsShownStep() || l.restingCaption() != ""; got != want {
@@ -29,7 +29,7 @@ func TestLastStepHasACaption(t *testing.T) {
 	t.Parallel()
 	l := chapterOf(t, reportOf("hdds-17458"), "om1-flushes", "")
 	want := l.stepSentence(l.playbackRange().to)
-	if got := rendered(t, l.stagePane(l.newStage())); !strings.Contains(got, want) {
+	if got := rendered(t, l.diagramPane(l.newDiagram())); !strings.Contains(got, want) {
 		t.Errorf("the diagram's pane lacks the caption %q", want)
 	}
 }
@@ -66,7 +66,7 @@ func TestRestingCaptionNamesWhatIsDrawn(t *testing.T) {
 func TestMarkFollowsTheCaption(t *testing.T) {
 	t.Parallel()
 	l := chapterOf(t, reportOf("hdds-16832"), "om3-joins", "")
-	acting := regexp.MustCompile(`class="node[^"]* acting[^"]*"[^>]* aria-label="(\w+)"`).FindStringSubmatch(rendered(t, l.stagePane(l.newStage())))
+	acting := regexp.MustCompile(`class="node[^"]* acting[^"]*"[^>]* aria-label="(\w+)"`).FindStringSubmatch(rendered(t, l.diagramPane(l.newDiagram())))
 	if acting == nil {
 		t.Fatal("no node is marked as the actor")
 	}
@@ -84,7 +84,7 @@ func TestElectionChangesThePicture(t *testing.T) {
 		t.Errorf("%q changes nothing that is drawn", l.stepSentence(election))
 	}
 	for chapter, want := range map[string]bool{"timing": true, "new-leader": false} {
-		html := stageHTML(t, chapterOf(t, reportOf("hdds-16804"), chapter, ""))
+		html := diagramHTML(t, chapterOf(t, reportOf("hdds-16804"), chapter, ""))
 		if got := strings.Contains(html, `class="node outside`); got != want {
 			t.Errorf("%s draws SCM as a strip: %v, want %v", chapter, got, want)
 		}

@@ -35,23 +35,23 @@ import (
 type View struct {
 	Places   *places.Places
 	Replays  *replays.Cache
-	Course   []walkthrough.Lesson // the lessons in their order
-	OnPanic  func(*engine.Panic)  // is called if the model fails in a part of a page
-	pictures *sync.Map            // caches each chapter's picture, by pictureKey
+	Course   []walkthrough.CoursePart // the lessons in their order
+	OnPanic  func(*engine.Panic)      // is called if the model fails in a part of a page
+	pictures *sync.Map                // caches each chapter's picture, by pictureKey
 }
 
 // Page is the page of a chapter: before the reader's turn, after it, or while the steps that lead
 // to either one play.
 type Page struct {
 	page.Chapter
-	lesson lessonChapter
-	stage  *diagram.Stage
+	chapter shownChapter
+	diagram *diagram.Diagram
 }
 
 // Chapter builds the page for an address that Resolve has returned. link turns a path into a full
 // URL.
-func (v View) Chapter(whole *walkthrough.Walk, at address.Chapter, link func(string) string, short page.ShortForm) Page {
-	l := v.newLessonChapter(whole, at)
+func (v View) Chapter(whole *walkthrough.Walkthrough, at address.Chapter, link func(string) string, short page.ShortForm) Page {
+	l := v.newShownChapter(whole, at)
 	state := l.shownState()
 	state.Left = l.returnAddress()
 	run := steprun.Replay(v.Places, v.Replays, state)
@@ -59,10 +59,10 @@ func (v View) Chapter(whole *walkthrough.Walk, at address.Chapter, link func(str
 	if !l.isReaderNote() {        // each note has a digest of its own
 		shared.Digest = l.digest()
 	}
-	p := Page{Chapter: stepview.Chapter(run, link(l.addressURL(shared)), short), lesson: l, stage: l.newStage()}
-	p.lesson.names = l.drawnNames(p.stage.Scene)
+	p := Page{Chapter: stepview.Chapter(run, link(l.addressURL(shared)), short), chapter: l, diagram: l.newDiagram()}
+	p.chapter.names = l.drawnNames(p.diagram.Scene)
 	p.Stepping = v.Places.Href(state)
-	p.Report = places.Report(v.Places, state.Setup, page.SectionWalk, map[page.Section]string{page.SectionStep: p.Stepping})
+	p.Report = places.Report(v.Places, state.Setup, page.SectionWalkthrough, map[page.Section]string{page.SectionStep: p.Stepping})
 	alone := run.Stamped()
 	alone.Left = address.Chapter{}
 	alone = alone.Stamped(alone.Digest) // stamp it again, because a stamp records the link's length, which has changed
@@ -83,14 +83,14 @@ func (v View) Chapter(whole *walkthrough.Walk, at address.Chapter, link func(str
 const watchPrompt = "Watch what happens."
 
 // plainNarration returns the text above the stage without markup.
-func (l lessonChapter) plainNarration() string {
+func (l shownChapter) plainNarration() string {
 	narration := cmp.Or(l.narrationHTML(), l.premiseHTML())
 	return strings.Join(strings.Fields(stripTags(narration)), " ")
 }
 
 // screenReaderText returns the text that a screen reader announces when the page changes. It stays
 // the same while steps play.
-func (l lessonChapter) screenReaderText() string {
+func (l shownChapter) screenReaderText() string {
 	switch {
 	case l.isPlayingChoice():
 		return watchPrompt
@@ -118,11 +118,11 @@ func (l lessonChapter) screenReaderText() string {
 
 // scriptAttributes returns the data attributes that tell the page's scripts and style sheets which chapter it shows.
 func (p Page) scriptAttributes() templ.Attributes {
-	l := p.lesson
+	l := p.chapter
 	a := templ.Attributes{
 		"data-run":        p.Stepping,
 		"data-chapter":    l.Name,
-		"data-way":        l.at.Way,
+		"data-way":        l.at.HasStep,
 		"data-experiment": l.Experiment != nil,
 		"data-trial":      l.shownTrial() != nil || l.votedTrial() != nil,
 		"data-narrated":   !l.isReaderNote() && !l.Overview,
@@ -137,7 +137,7 @@ func (p Page) scriptAttributes() templ.Attributes {
 }
 
 // stepSentence returns the event of a step in words.
-func (l lessonChapter) stepSentence(step int) string {
+func (l shownChapter) stepSentence(step int) string {
 	if step == 0 {
 		return "The start"
 	}
@@ -149,14 +149,14 @@ func (l lessonChapter) stepSentence(step int) string {
 }
 
 // stepURL returns the address of a step of the chapter's run on the step page.
-func (l lessonChapter) stepURL(step int) string {
+func (l shownChapter) stepURL(step int) string {
 	at := l.shownPart().At.At(step)
 	at.Left = l.returnAddress()
 	return l.Places.Href(at)
 }
 
 // answerLeadIn returns the words before the correct answer, which say whether the reader was right.
-func (l lessonChapter) answerLeadIn() string {
+func (l shownChapter) answerLeadIn() string {
 	switch l.at.Answer {
 	case l.Ask.Answer().Key:
 		return "Right. The answer is:"
@@ -168,13 +168,13 @@ func (l lessonChapter) answerLeadIn() string {
 
 // wrongChoice returns the wrong answer that the reader has given. ok is false for a right one, or
 // none.
-func (l lessonChapter) wrongChoice() (said walkthrough.Choice, ok bool) {
+func (l shownChapter) wrongChoice() (said walkthrough.Choice, ok bool) {
 	said, ok = l.Ask.Choose(l.at.Answer)
 	return said, ok && !said.Right
 }
 
 // answerAnnouncement returns the result of a question for a screen reader.
-func (l lessonChapter) answerAnnouncement() string {
+func (l shownChapter) answerAnnouncement() string {
 	says := []string{l.answerLeadIn() + " " + stripTags(l.renderInline(l.Ask.Answer().Text, l.Shown))}
 	if said, ok := l.wrongChoice(); ok {
 		says = append(says, "You said: "+stripTags(l.renderInline(said.Text, l.Before)), stripTags(l.renderInline(said.Why, l.Shown)))

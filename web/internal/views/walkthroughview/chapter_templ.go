@@ -54,7 +54,7 @@ func (p Page) Document() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = notesview.Editor(p.lesson.at.Scenario).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = notesview.Editor(p.chapter.at.Scenario).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -88,7 +88,7 @@ func (p Page) Fragment() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		l := p.lesson
+		l := p.chapter
 		templ_7745c5c3_Var4 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -276,7 +276,7 @@ func (p Page) Fragment() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			for _, control := range l.controlsWithoutNode(p.stage.Scene) {
+			for _, control := range l.controlsWithoutNode(p.diagram.Scene) {
 				templ_7745c5c3_Err = control.Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -300,7 +300,7 @@ func (p Page) Fragment() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = l.stagePane(p.stage).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = l.diagramPane(p.diagram).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -329,7 +329,7 @@ func (p Page) Fragment() templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = page.Lesson(p.Chapter, l.notesURL(), l.menuLinks(), p.scriptAttributes()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = page.Walkthrough(p.Chapter, l.notesURL(), l.menuLinks(), p.scriptAttributes()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -337,10 +337,10 @@ func (p Page) Fragment() templ.Component {
 	})
 }
 
-// stagePane renders the stage under the event that led to it.
+// diagramPane renders the stage under the event that led to it.
 //
 //go:noinline
-func (l lessonChapter) stagePane(st *diagram.Stage) templ.Component {
+func (l shownChapter) diagramPane(st *diagram.Diagram) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -463,7 +463,7 @@ func (l lessonChapter) stagePane(st *diagram.Stage) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			var templ_7745c5c3_Var16 = []any{"mid fitted", templ.KV("sparse", l.drawsFewPlaces()), templ.KV("opening", l.isOpeningHarm())}
+			var templ_7745c5c3_Var16 = []any{"mid fitted", templ.KV("sparse", l.drawsFewPlaces()), templ.KV("opening", l.isOpeningFailure())}
 			templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var16...)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -495,7 +495,7 @@ func (l lessonChapter) stagePane(st *diagram.Stage) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = l.renderStage(st, "").Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = l.renderDiagram(st, "").Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -510,7 +510,7 @@ func (l lessonChapter) stagePane(st *diagram.Stage) templ.Component {
 // afterword renders what most readers may skip: the other answers, the steps and the sources.
 //
 //go:noinline
-func (l lessonChapter) afterword() templ.Component {
+func (l shownChapter) afterword() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -584,7 +584,7 @@ func (l lessonChapter) afterword() templ.Component {
 }
 
 // progressButton renders the number of the chapter, which opens the list of all.
-func (l lessonChapter) progressButton() templ.Component {
+func (l shownChapter) progressButton() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -673,7 +673,7 @@ func (l lessonChapter) progressButton() templ.Component {
 // renders the links that lead on.
 //
 //go:noinline
-func (l lessonChapter) turnPanel() templ.Component {
+func (l shownChapter) turnPanel() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -878,7 +878,7 @@ func (l lessonChapter) turnPanel() templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-			} else if next, ok := l.nextLesson(); ok {
+			} else if next, ok := l.nextWalkthrough(); ok {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 64, "<a id=\"next-lesson\" class=\"panel next-lesson\" href=\"")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -991,7 +991,7 @@ func (l lessonChapter) turnPanel() templ.Component {
 // chapters. stepping is the URL of the state on the step page.
 //
 //go:noinline
-func (l lessonChapter) navigationBar(stepping string) templ.Component {
+func (l shownChapter) navigationBar(stepping string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1150,7 +1150,7 @@ func (l lessonChapter) navigationBar(stepping string) templ.Component {
 // playbackButtons renders Replay, or Play and Step while the chapter's steps play.
 //
 //go:noinline
-func (l lessonChapter) playbackButtons() templ.Component {
+func (l shownChapter) playbackButtons() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1170,7 +1170,7 @@ func (l lessonChapter) playbackButtons() templ.Component {
 		l.at = l.withProgress()
 		w, next := l.playbackRange(), l.addressAtPlaybackStep(l.at.Step+1)
 		switch {
-		case l.at.Way:
+		case l.at.HasStep:
 			templ_7745c5c3_Var48 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -1307,7 +1307,7 @@ func labelledValueList(all []labelledValue) templ.Component {
 }
 
 // playedStepList renders the events of the chapter's playback, each with a link to the step page.
-func (l lessonChapter) playedStepList() templ.Component {
+func (l shownChapter) playedStepList() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1384,7 +1384,7 @@ func (l lessonChapter) playedStepList() templ.Component {
 }
 
 // chapterMenu renders the menu of all chapters.
-func (l lessonChapter) chapterMenu() templ.Component {
+func (l shownChapter) chapterMenu() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1476,7 +1476,7 @@ func (l lessonChapter) chapterMenu() templ.Component {
 // chapterLinkList renders a link to each of the given chapters, and marks the one shown.
 //
 //go:noinline
-func (l lessonChapter) chapterLinkList(all []walkthrough.Chapter) templ.Component {
+func (l shownChapter) chapterLinkList(all []walkthrough.Chapter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1573,7 +1573,7 @@ func (l lessonChapter) chapterLinkList(all []walkthrough.Chapter) templ.Componen
 }
 
 // maintainersSection renders links to the given chapters, which most readers may skip.
-func (l lessonChapter) maintainersSection(all []walkthrough.Chapter) templ.Component {
+func (l shownChapter) maintainersSection(all []walkthrough.Chapter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1635,7 +1635,7 @@ func (l lessonChapter) maintainersSection(all []walkthrough.Chapter) templ.Compo
 }
 
 // claimLinks renders links to the report's claims that the chapter shows.
-func (l lessonChapter) claimLinks() templ.Component {
+func (l shownChapter) claimLinks() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -17,13 +17,13 @@ import (
 	"interleave/web/internal/replays"
 )
 
-// lessons returns a function that opens a chapter of the walkthrough for tests.
-func lessons(t *testing.T) func(chapter string) lessonChapter {
+// walkthroughs returns a function that opens a chapter of the walkthrough for tests.
+func walkthroughs(t *testing.T) func(chapter string) shownChapter {
 	t.Helper()
-	return lessonsIn(t, os.DirFS("../../../integration/testdata/lesson"))
+	return walkthroughsIn(t, os.DirFS("../../../integration/testdata/lesson"))
 }
 
-func lessonsIn(t *testing.T, stories fs.FS) func(chapter string) lessonChapter {
+func walkthroughsIn(t *testing.T, stories fs.FS) func(chapter string) shownChapter {
 	t.Helper()
 	s := *hdds17458.Scenario()
 	s.Stories = stories
@@ -34,20 +34,20 @@ func lessonsIn(t *testing.T, stories fs.FS) func(chapter string) lessonChapter {
 	all := []*engine.Scenario{&s}
 	fail := func(f *engine.Panic) { t.Error(f) }
 	view := View{Places: places.New("", all, fail), Replays: replays.New(), OnPanic: fail, pictures: &knownPictures}
-	return func(chapter string) lessonChapter {
+	return func(chapter string) shownChapter {
 		path, query, _ := strings.Cut(chapter, "?")
 		at, err := address.ParseChapter(all, "/s/hdds-17458/walk/"+path, query)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return view.newLessonChapter(whole, at)
+		return view.newShownChapter(whole, at)
 	}
 }
 
 // TestLinkToStrips covers a directive that only other modules' walkthroughs use.
 func TestLinkToStrips(t *testing.T) {
 	const text = "# Title\n\n## Race\n{{chapter race}}\n\nText.\n{{strips report 15 | Other moments}}\n\n> preset report at 3\n"
-	html := rendered(t, lessonsIn(t, fstest.MapFS{"walk.txt": {Data: []byte(text)}})("race").takeaway())
+	html := rendered(t, walkthroughsIn(t, fstest.MapFS{"walk.txt": {Data: []byte(text)}})("race").takeaway())
 	for _, want := range []string{`href="/s/hdds-17458?k=15&amp;p=report`, "i=15", "=race", ">Other moments</a>"} {
 		if !strings.Contains(html, want) {
 			t.Errorf("%s lacks %s", html, want)
@@ -56,7 +56,7 @@ func TestLinkToStrips(t *testing.T) {
 }
 
 func TestWay(t *testing.T) {
-	open := lessons(t)
+	open := walkthroughs(t)
 	for chapter, want := range map[string]playback{
 		"harm":                 {from: 15, to: 15},
 		"log":                  {from: 0, to: 0, showsStart: true},
@@ -76,7 +76,7 @@ func TestWay(t *testing.T) {
 
 // TestNext checks that the main button passes neither a question nor a move unseen.
 func TestNext(t *testing.T) {
-	open := lessons(t)
+	open := walkthroughs(t)
 	for chapter, want := range map[string]string{
 		"deletes?k=3":         "decides",
 		"decides?k=12":        "decides",
@@ -98,8 +98,8 @@ func TestNext(t *testing.T) {
 // TestEvidenceStays checks that a place that was in front before the answer is so after it, on
 // every replica.
 func TestEvidenceStays(t *testing.T) {
-	l := lessons(t)("decides?answer=shown")
-	front := drawnCellsWithPeers(l.newStage().Scene, l.mentionedCells())
+	l := walkthroughs(t)("decides?answer=shown")
+	front := drawnCellsWithPeers(l.newDiagram().Scene, l.mentionedCells())
 	for key, want := range map[string]bool{
 		"om2/snapshot-info-cache/s1": true,
 		"om1/snapshot-info-cache/s1": true,
@@ -129,11 +129,11 @@ func TestVersionLabel(t *testing.T) {
 	}
 }
 
-// TestWalkWithoutFile plays a walkthrough that is built at run time.
-func TestWalkWithoutFile(t *testing.T) {
-	l := lessons(t)("harm")
+// TestWalkthroughWithoutFile plays a walkthrough that is built at run time.
+func TestWalkthroughWithoutFile(t *testing.T) {
+	l := walkthroughs(t)("harm")
 	run := l.Shown.At
-	built := &walkthrough.Walk{Title: "Notes", Chapters: []walkthrough.Chapter{
+	built := &walkthrough.Walkthrough{Title: "Notes", Chapters: []walkthrough.Chapter{
 		{About: walkthrough.About{Name: "one"}, N: 1, Title: "One", Shown: walkthrough.NewPart(run.At(3), "First.")},
 		{About: walkthrough.About{Name: "two"}, N: 2, Title: "Two", Shown: walkthrough.NewPart(run, "Second.", "om2/answer/4")},
 	}}
@@ -143,7 +143,7 @@ func TestWalkWithoutFile(t *testing.T) {
 	if err := p.Fragment().Render(t.Context(), &html); err != nil {
 		t.Fatal(err)
 	}
-	got := p.lesson.playbackRange()
+	got := p.chapter.playbackRange()
 	if want := (playback{from: 3, to: 15}); got != want {
 		t.Errorf("the second chapter plays %+v, want %+v", got, want)
 	}

@@ -11,7 +11,7 @@ import (
 
 // patchCode returns the diff that a chapter is about, with the lines that ran up to the step shown.
 // It returns nil if there is none, or while a question is open.
-func (l lessonChapter) patchCode() templ.Component {
+func (l shownChapter) patchCode() templ.Component {
 	if !l.isAboutPatch() || l.hasOpenQuestion() {
 		return nil
 	}
@@ -29,7 +29,7 @@ func (l lessonChapter) patchCode() templ.Component {
 // isAboutPatch reports whether the chapter should show a diff. That is so if the reader flips a switch in it, or if
 // it has no reader's turn and shows a version that has a diff. The second case excludes primers, and the last
 // chapter, which needs the room for its links.
-func (l lessonChapter) isAboutPatch() bool {
+func (l shownChapter) isAboutPatch() bool {
 	if l.Waits() {
 		return l.Move != nil && l.Move.IsFlip()
 	}

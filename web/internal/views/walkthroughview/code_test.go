@@ -9,23 +9,23 @@ import (
 )
 
 // eachChapter calls check with each chapter of each report, before the reader's turn.
-func eachChapter(t *testing.T, check func(l lessonChapter)) {
+func eachChapter(t *testing.T, check func(l shownChapter)) {
 	t.Helper()
 	view := View{Replays: replays.New(), OnPanic: func(f *engine.Panic) { t.Error(f) }, pictures: &knownPictures}
 	for _, s := range reports {
-		whole, err := readLesson(s)
+		whole, err := readWalkthrough(s)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, c := range whole.Chapters {
-			check(view.newLessonChapter(whole, address.Chapter{Scenario: s, Name: c.Name}))
+			check(view.newShownChapter(whole, address.Chapter{Scenario: s, Name: c.Name}))
 		}
 	}
 }
 
 // TestPatchCode checks that each flip of a switch has its diff, and no open question has one.
 func TestPatchCode(t *testing.T) {
-	eachChapter(t, func(l lessonChapter) {
+	eachChapter(t, func(l shownChapter) {
 		if l.Asks() && l.patchCode() != nil {
 			t.Errorf("%s shows code beside its question", l.at)
 		}

@@ -21,23 +21,25 @@ const primerLabel = "Primer"
 
 // courseIndex returns the position of the walkthrough in the course. It is -1 for one that was
 // built at run time.
-func (l lessonChapter) courseIndex() int {
-	return slices.IndexFunc(l.Course, func(c walkthrough.Lesson) bool { return c.First.Scenario == l.at.Scenario && c.Title == l.whole.Title })
+func (l shownChapter) courseIndex() int {
+	return slices.IndexFunc(l.Course, func(c walkthrough.CoursePart) bool {
+		return c.First.Scenario == l.at.Scenario && c.Title == l.whole.Title
+	})
 }
 
 // ozoneMap renders a map of Ozone's components, with a pin for each lesson of the course.
 func (v View) ozoneMap() templ.Component { return page.OzoneMap(places.MapPins(v.Places)) }
 
 // courseLink returns the link to the list of lessons, or to the start page if this is none of them.
-func (l lessonChapter) courseLink() page.NavLink {
+func (l shownChapter) courseLink() page.NavLink {
 	if i := l.courseIndex(); i >= 0 {
-		return places.LessonsLink(l.Places, l.Course[i])
+		return places.WalkthroughsLink(l.Places, l.Course[i])
 	}
 	return page.NavLink{Label: "All reports", Href: l.Places.Path("/")}
 }
 
-// nextLesson returns the lesson that follows this one, if there is one.
-func (l lessonChapter) nextLesson() (next walkthrough.Lesson, ok bool) {
+// nextWalkthrough returns the lesson that follows this one, if there is one.
+func (l shownChapter) nextWalkthrough() (next walkthrough.CoursePart, ok bool) {
 	if i := l.courseIndex(); i >= 0 && i+1 < len(l.Course) {
 		return l.Course[i+1], true
 	}
@@ -46,12 +48,12 @@ func (l lessonChapter) nextLesson() (next walkthrough.Lesson, ok bool) {
 
 // offeredPrimer returns the primer that the first chapter of a lesson recommends, or false if there
 // is none.
-func (l lessonChapter) offeredPrimer() (primer walkthrough.Lesson, ok bool) {
+func (l shownChapter) offeredPrimer() (primer walkthrough.CoursePart, ok bool) {
 	if l.index > 0 || l.Asks() || l.whole.IsPrimer || l.courseIndex() < 0 {
 		return primer, false
 	}
 	system := systems.Of(l.at.Scenario).Name
-	i := slices.IndexFunc(l.Course, func(c walkthrough.Lesson) bool { return c.IsPrimer && systems.Of(c.First.Scenario).Name == system })
+	i := slices.IndexFunc(l.Course, func(c walkthrough.CoursePart) bool { return c.IsPrimer && systems.Of(c.First.Scenario).Name == system })
 	if i < 0 {
 		return primer, false
 	}
@@ -59,25 +61,25 @@ func (l lessonChapter) offeredPrimer() (primer walkthrough.Lesson, ok bool) {
 }
 
 // practiceURL returns the URL of step 0 of the run that the last main chapter shows.
-func (l lessonChapter) practiceURL() string {
+func (l shownChapter) practiceURL() string {
 	last := l.version.Chapters[max(0, l.version.Main()-1)]
 	return l.Places.Href(last.Shown.At.At(0))
 }
 
 // closingChallenge returns the challenge with which the lesson ends. ok is false if there is none,
 // as in a primer or in a reader's notes.
-func (l lessonChapter) closingChallenge() (c engine.Posed, ok bool) {
+func (l shownChapter) closingChallenge() (c engine.Posed, ok bool) {
 	c, ok = places.ClosingChallenge(l.Places, l.at.Scenario)
 	return c, ok && !l.whole.IsPrimer && !l.isReaderNote()
 }
 
 // linkAfterLastChapter returns the link of the main button after the last chapter: to the
 // challenge, the next lesson or the step page.
-func (l lessonChapter) linkAfterLastChapter() page.NavLink {
+func (l shownChapter) linkAfterLastChapter() page.NavLink {
 	if c, ok := l.closingChallenge(); ok {
 		return page.NavLink{Label: challengeLabel(c), Href: l.Places.Href(address.Playing(l.at.Scenario, c))}
 	}
-	if next, ok := l.nextLesson(); ok {
+	if next, ok := l.nextWalkthrough(); ok {
 		return page.NavLink{Label: "Next walkthrough", Href: l.addressURL(next.First)}
 	}
 	return page.NavLink{Label: "Start your own run", Href: l.practiceURL()}
@@ -92,32 +94,32 @@ func challengeLabel(c engine.Posed) string {
 }
 
 // exitLinks returns the other links that the last chapter offers beside its main button.
-func (l lessonChapter) exitLinks() []page.NavLink {
-	var ways []page.NavLink
+func (l shownChapter) exitLinks() []page.NavLink {
+	var links []page.NavLink
 	if l.at.Short {
-		ways = append(ways, l.otherVersionLink())
+		links = append(links, l.otherVersionLink())
 	}
-	if next, hasNext := l.nextLesson(); hasNext && l.linkAfterLastChapter().Href != l.addressURL(next.First) {
-		ways = append(ways, page.NavLink{Label: "Skip to the next walkthrough", Href: l.addressURL(next.First)})
+	if next, hasNext := l.nextWalkthrough(); hasNext && l.linkAfterLastChapter().Href != l.addressURL(next.First) {
+		links = append(links, page.NavLink{Label: "Skip to the next walkthrough", Href: l.addressURL(next.First)})
 	}
 	all := l.courseLink()
 	if l.courseIndex() >= 0 {
 		all.Label = "All walkthroughs" // the footer has no room to name the map
 	}
-	return append(ways, all)
+	return append(links, all)
 }
 
 // handoutURLs returns the addresses of the worksheet and the speaker's notes of a walkthrough.
-func (v View) handoutURLs(at address.Chapter, whole *walkthrough.Walk) (worksheet, notes string) {
+func (v View) handoutURLs(at address.Chapter, whole *walkthrough.Walkthrough) (worksheet, notes string) {
 	if whole.IsPrimer {
 		worksheet = v.Places.Path("/s/" + at.Scenario.ID + primerPath)
 		return worksheet, worksheet + "/notes"
 	}
-	return v.Places.Path(address.Whole(at.Scenario)), v.Places.Notes(at.Scenario)
+	return v.Places.Path(address.WalkthroughPath(at.Scenario)), v.Places.Notes(at.Scenario)
 }
 
 // notesURL returns the address of the speaker's notes on the chapter.
-func (l lessonChapter) notesURL() string {
+func (l shownChapter) notesURL() string {
 	_, notes := l.handoutURLs(l.at, l.whole)
 	return notes + "#" + l.Name
 }

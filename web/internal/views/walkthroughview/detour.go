@@ -18,17 +18,17 @@ const ownOrderGuess = "own"
 
 // chosenDetour returns the alternative that the reader has chosen in place of the chapter's move,
 // or nil.
-func (l lessonChapter) chosenDetour() *walkthrough.Detour { return l.Move.Detour(l.at.Answer) }
+func (l shownChapter) chosenDetour() *walkthrough.Detour { return l.Move.Detour(l.at.Answer) }
 
 // showsHarmlessOrder reports whether the reader has chosen the rival of the chapter's move, which is the order that
 // does not fail.
-func (l lessonChapter) showsHarmlessOrder() bool {
+func (l shownChapter) showsHarmlessOrder() bool {
 	return l.chosenDetour() != nil && l.at.Answer == walkthrough.RivalKey
 }
 
 // headline returns the title of the chapter, or the label of the harmless order if the page shows
 // that.
-func (l lessonChapter) headline() string {
+func (l shownChapter) headline() string {
 	if l.showsHarmlessOrder() {
 		return stripTags(l.renderInline(l.chosenDetour().Label, l.Before))
 	}
@@ -37,14 +37,14 @@ func (l lessonChapter) headline() string {
 
 // detourAddress returns the address that shows a detour. It keeps the reader's guess, so that they
 // can return to it.
-func (l lessonChapter) detourAddress(d *walkthrough.Detour) address.Chapter {
+func (l shownChapter) detourAddress(d *walkthrough.Detour) address.Chapter {
 	at := l.addressAfterPlayback()
 	at.Answer = d.Key
 	return at
 }
 
 // addressBeforeTurn returns the address at which the chapter waits for the reader's answer or move.
-func (l lessonChapter) addressBeforeTurn() address.Chapter {
+func (l shownChapter) addressBeforeTurn() address.Chapter {
 	at := l.addressAfterPlayback()
 	at.Answer = ""
 	if at.Guess == ownOrderGuess {
@@ -54,11 +54,11 @@ func (l lessonChapter) addressBeforeTurn() address.Chapter {
 }
 
 // asksOnlyOrder reports whether the chapter's only question is which order fails.
-func (l lessonChapter) asksOnlyOrder() bool { return l.Ask == nil && l.Move.Rival() != nil }
+func (l shownChapter) asksOnlyOrder() bool { return l.Ask == nil && l.Move.Rival() != nil }
 
 // showsOrderResult reports whether the page says how the chosen order of events ends. It is false if the page
 // gives the answer to a separate question instead.
-func (l lessonChapter) showsOrderResult() bool {
+func (l shownChapter) showsOrderResult() bool {
 	return l.showsHarmlessOrder() || l.asksOnlyOrder() && l.isTurnDone()
 }
 
@@ -68,7 +68,7 @@ type orderVerdict struct{ says, more, tone string }
 
 // orderVerdict returns whether the reader was right, if they have guessed, and then whether the
 // order does harm.
-func (l lessonChapter) orderVerdict() orderVerdict {
+func (l shownChapter) orderVerdict() orderVerdict {
 	v := orderVerdict{
 		says: "This order leads to the failure.",
 		more: withFullStop(stripTags(l.renderInline(l.Move.Text, l.Before))),
@@ -90,7 +90,7 @@ func (l lessonChapter) orderVerdict() orderVerdict {
 
 // harmlessOrderAddress returns the address that shows the harmless order, without counting it as
 // the reader's choice.
-func (l lessonChapter) harmlessOrderAddress() address.Chapter {
+func (l shownChapter) harmlessOrderAddress() address.Chapter {
 	at := l.addressBeforeTurn()
 	at.Answer = walkthrough.RivalKey
 	return at
@@ -104,7 +104,7 @@ type eventOrder struct {
 
 // offeredOrders returns the harmful and the harmless order, in the sequence that the story gives
 // them. Their buttons do not reveal which is which.
-func (l lessonChapter) offeredOrders() []eventOrder {
+func (l shownChapter) offeredOrders() []eventOrder {
 	rival := l.Move.Rival()
 	move := l.addressAfterMove()
 	other := l.detourAddress(rival)
@@ -127,7 +127,7 @@ func (l lessonChapter) offeredOrders() []eventOrder {
 
 // shownOrderNumber returns "1" or "2": the position of the order that has played among the two
 // offered.
-func (l lessonChapter) shownOrderNumber() string {
+func (l shownChapter) shownOrderNumber() string {
 	if l.showsHarmlessOrder() == l.Move.Rival().Leads {
 		return "1"
 	}
@@ -135,13 +135,13 @@ func (l lessonChapter) shownOrderNumber() string {
 }
 
 // orderNames returns the labels of the two orders, one on each line, for the display of a class's votes.
-func (l lessonChapter) orderNames() string {
+func (l shownChapter) orderNames() string {
 	all := l.offeredOrders()
 	return stripTags(l.renderInline(all[0].label, l.Before)) + "\n" + stripTags(l.renderInline(all[1].label, l.Before))
 }
 
 // flippedComponents returns the keys of the components whose switches the reader has flipped.
-func (l lessonChapter) flippedComponents() []string {
+func (l shownChapter) flippedComponents() []string {
 	switch {
 	case l.chosenDetour() != nil:
 		return l.chosenDetour().Components
@@ -152,7 +152,7 @@ func (l lessonChapter) flippedComponents() []string {
 }
 
 // addressAfterToggle returns the address after the reader has pressed the switch of one component.
-func (l lessonChapter) addressAfterToggle(component string) address.Chapter {
+func (l shownChapter) addressAfterToggle(component string) address.Chapter {
 	now := l.flippedComponents()
 	next := slices.DeleteFunc(l.Move.Components(), func(key string) bool { return slices.Contains(now, key) == (key == component) })
 	i := slices.IndexFunc(l.Move.Detours, func(d walkthrough.Detour) bool { return slices.Equal(d.Components, next) })
@@ -167,7 +167,7 @@ func (l lessonChapter) addressAfterToggle(component string) address.Chapter {
 
 // detourVerdict says whether the switches flipped so far prevent the failure. It returns a symbol, a sentence and a
 // CSS class.
-func (l lessonChapter) detourVerdict() (sign analysis.Sign, says, tone string) {
+func (l shownChapter) detourVerdict() (sign analysis.Sign, says, tone string) {
 	end := l.chosenDetour().Ending
 	switch {
 	case !end.IsHarmless():
@@ -180,7 +180,7 @@ func (l lessonChapter) detourVerdict() (sign analysis.Sign, says, tone string) {
 
 // describeDetour returns sentences on the switches that the reader has flipped, how the run then
 // ends, and what to flip next.
-func (l lessonChapter) describeDetour() string {
+func (l shownChapter) describeDetour() string {
 	d := l.chosenDetour()
 	says := l.describeFlippedVersions(d.Components)
 	if !d.Ending.IsHarmless() {

@@ -14,20 +14,20 @@ import (
 )
 
 // shownState returns the address of the state that the stage shows.
-func (l lessonChapter) shownState() address.Address {
-	if l.at.Way {
+func (l shownChapter) shownState() address.Address {
+	if l.at.HasStep {
 		return l.shownPart().At.At(l.at.Step)
 	}
 	return l.shownPart().At
 }
 
-// newStage draws the state shown. During playback it marks the changes of the current step, and
+// newDiagram draws the state shown. During playback it marks the changes of the current step, and
 // afterwards those of all steps played.
-func (l lessonChapter) newStage() *diagram.Stage {
+func (l shownChapter) newDiagram() *diagram.Diagram {
 	at := l.shownState()
 	since := l.playbackRange().from
 	switch {
-	case l.at.Way:
+	case l.at.HasStep:
 		since = max(since, at.Step-1)
 	case l.playbackRange().isOptional || l.showsVersus():
 		since = at.Step
@@ -40,10 +40,10 @@ func (l lessonChapter) newStage() *diagram.Stage {
 		run = d.Trace() // the analysed trace would show a violation that only the model's bounds cause
 	}
 	st := diagram.New(at.Scenario, run, at.Step, since).Cut(l.withoutOmittedParts)
-	if account := analysis.Analyze(l.Replays.Known(), at); !l.isTurnPending() || !l.Asks() {
-		diagram.NewAnnotator(account).Annotate(st, at.Step)
-	} else if account.Extended != nil {
-		st.Judge(account.Extended.At(at.Step)) // no annotations, since those of the patch might give the answer away
+	if result := analysis.Analyze(l.Replays.Known(), at); !l.isTurnPending() || !l.Asks() {
+		diagram.NewAnnotator(result).Annotate(st, at.Step)
+	} else if result.Extended != nil {
+		st.Judge(result.Extended.At(at.Step)) // no annotations, since those of the patch might give the answer away
 	}
 	if l.showsVersus() {
 		return st.Cut(l.onlyComparedPlaces)
@@ -56,7 +56,7 @@ func (l lessonChapter) newStage() *diagram.Stage {
 	if l.isTurnPending() {
 		asksForCause = votesOnFix || (l.Asks() && !l.picture().isCauseKnown)
 	}
-	if asksForCause || l.isOpeningHarm() {
+	if asksForCause || l.isOpeningFailure() {
 		return st.Cut(withoutCauseFlags) // the reader is still to find it
 	}
 	return st
@@ -65,7 +65,7 @@ func (l lessonChapter) newStage() *diagram.Stage {
 // continuedToFailure takes a state before the reader's turn, and returns the same state as a step of the chapter's
 // run that goes on to fail. Only such a run has a cause to mark. If the chapter has no such run, it returns the
 // address unchanged.
-func (l lessonChapter) continuedToFailure(at address.Address) address.Address {
+func (l shownChapter) continuedToFailure(at address.Address) address.Address {
 	runs := []address.Address{l.Shown.At}
 	for i := 0; l.Experiment != nil && i < len(l.Experiment.Trials); i++ {
 		if t := l.Experiment.Trials[i]; t.Mark == "✕" {
@@ -81,14 +81,14 @@ func (l lessonChapter) continuedToFailure(at address.Address) address.Address {
 	return at
 }
 
-// isOpeningHarm reports whether the chapter shows the failure with which a lesson begins.
-func (l lessonChapter) isOpeningHarm() bool { return l.index == 0 && l.beginsWithHarm() }
+// isOpeningFailure reports whether the chapter shows the failure with which a lesson begins.
+func (l shownChapter) isOpeningFailure() bool { return l.index == 0 && l.beginsWithFailure() }
 
 // isGoodRun reports whether the chapter shows how the system normally works, right after the failure with which
 // the lesson opens. Such a chapter has a move but no question, and the next chapter does not continue its run. The
 // lesson has not explained the steps of that run yet.
-func (l lessonChapter) isGoodRun() bool {
-	followsOpeningFailure := l.whole.IsExplicit && l.index == 1 && l.beginsWithHarm()
+func (l shownChapter) isGoodRun() bool {
+	followsOpeningFailure := l.whole.IsExplicit && l.index == 1 && l.beginsWithFailure()
 	if !followsOpeningFailure || l.isFinalChapter() {
 		return false
 	}
@@ -99,14 +99,14 @@ func (l lessonChapter) isGoodRun() bool {
 	return fresh || back
 }
 
-// beginsWithHarm reports whether the walkthrough opens by showing its failure. It tests whether the main part ends
+// beginsWithFailure reports whether the walkthrough opens by showing its failure. It tests whether the main part ends
 // with a summary, because every walkthrough with a summary opens that way.
-func (l lessonChapter) beginsWithHarm() bool {
+func (l shownChapter) beginsWithFailure() bool {
 	return l.version.Chapters[max(0, l.version.Main()-1)].Summary
 }
 
 // onlyDrawnParts returns the part of a scene that the stage of a lesson's chapter has.
-func (l lessonChapter) onlyDrawnParts(drawing scene.Scene) scene.Scene {
+func (l shownChapter) onlyDrawnParts(drawing scene.Scene) scene.Scene {
 	drawing = l.withoutOmittedParts(drawing)
 	if l.showsVersus() {
 		return l.onlyComparedPlaces(drawing)
@@ -115,7 +115,7 @@ func (l lessonChapter) onlyDrawnParts(drawing scene.Scene) scene.Scene {
 }
 
 // withoutOmittedParts returns the scene without the nodes and places that the walkthrough omits.
-func (l lessonChapter) withoutOmittedParts(drawing scene.Scene) scene.Scene {
+func (l shownChapter) withoutOmittedParts(drawing scene.Scene) scene.Scene {
 	part := l.shownPart()
 	drawing.Nodes = slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool {
 		if part.OmitsNode(n) {
@@ -153,7 +153,7 @@ func withoutCauseFlags(drawing scene.Scene) scene.Scene {
 
 // actingComponent returns the key of the component that acts in the reader's move, or else in the
 // last step if the text mentions one of its cells. Otherwise it returns "".
-func (l lessonChapter) actingComponent() string {
+func (l shownChapter) actingComponent() string {
 	switch first := l.First(); {
 	case l.showsHarmlessOrder():
 		return l.chosenDetour().Trace().Event(l.chosenDetour().From + 1).Component
@@ -168,19 +168,19 @@ func (l lessonChapter) actingComponent() string {
 	return ""
 }
 
-// renderStage renders the stage with the places that the chapter mentions highlighted, followed by
+// renderDiagram renders the stage with the places that the chapter mentions highlighted, followed by
 // the mentioned values that have no place. id is the prefix of its element IDs.
-func (l lessonChapter) renderStage(st *diagram.Stage, id string) templ.Component {
+func (l shownChapter) renderDiagram(st *diagram.Diagram, id string) templ.Component {
 	if l.Overview {
 		return l.ozoneMap()
 	}
 	if l.showsVersus() {
-		return templ.Join(l.versusStages(st, id), labelledValueList(l.undrawnValues(st.Scene)))
+		return templ.Join(l.versusDiagrams(st, id), labelledValueList(l.undrawnValues(st.Scene)))
 	}
-	return templ.Join(st.Render(l.stageOptions(st, id)), labelledValueList(l.undrawnValues(st.Scene)))
+	return templ.Join(st.Render(l.diagramOptions(st, id)), labelledValueList(l.undrawnValues(st.Scene)))
 }
 
-func (l lessonChapter) stageOptions(st *diagram.Stage, id string) diagram.Options {
+func (l shownChapter) diagramOptions(st *diagram.Diagram, id string) diagram.Options {
 	hidden := l.spoilerCells()
 	part := l.shownPart()
 	isHidden := func(key string) bool { return slices.Contains(hidden, key) }
@@ -223,7 +223,7 @@ func (l lessonChapter) stageOptions(st *diagram.Stage, id string) diagram.Option
 
 // mentionedCells returns the keys of the cells that the chapter mentions or asks about. Those from
 // before the reader's turn stay after it, because they are the evidence.
-func (l lessonChapter) mentionedCells() []string {
+func (l shownChapter) mentionedCells() []string {
 	cells, _ := l.First().Told()
 	if l.Ask != nil {
 		cells = append(cells, l.Ask.Cells...)
@@ -243,7 +243,7 @@ func (l lessonChapter) mentionedCells() []string {
 type labelledValue struct{ label, value string }
 
 // undrawnValues returns the values that the text mentions, but for which the scene has no place.
-func (l lessonChapter) undrawnValues(drawing scene.Scene) []labelledValue {
+func (l shownChapter) undrawnValues(drawing scene.Scene) []labelledValue {
 	var seen []string
 	for _, node := range drawing.Nodes {
 		for _, p := range node.Places {
@@ -297,7 +297,7 @@ func keysInSameRows(keys, others []string) []string {
 
 // spoilerCells returns the cells that the first chapter hides, because they would give away later
 // answers. It never hides one that the chapter mentions.
-func (l lessonChapter) spoilerCells() []string {
+func (l shownChapter) spoilerCells() []string {
 	if l.index > 0 || l.Asks() {
 		return nil
 	}
@@ -332,6 +332,6 @@ func cellValue(p walkthrough.Part, key string) string {
 }
 
 // drawsFewPlaces reports whether this is a main chapter of a walkthrough whose author has arranged what is drawn.
-func (l lessonChapter) drawsFewPlaces() bool {
+func (l shownChapter) drawsFewPlaces() bool {
 	return l.index < l.version.Main() && slices.ContainsFunc(l.version.Chapters, func(c walkthrough.Chapter) bool { return c.Shown.IsArranged() })
 }

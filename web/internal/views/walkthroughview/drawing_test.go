@@ -16,9 +16,9 @@ import (
 var columnPattern = regexp.MustCompile(`data-column="([^"]*)"`)
 
 // renderedColumns returns the keys of the columns of a chapter's first table, from left to right.
-func renderedColumns(t *testing.T, l lessonChapter) (keys []string) {
+func renderedColumns(t *testing.T, l shownChapter) (keys []string) {
 	t.Helper()
-	for _, match := range columnPattern.FindAllStringSubmatch(rendered(t, l.renderStage(l.newStage(), "")), -1) {
+	for _, match := range columnPattern.FindAllStringSubmatch(rendered(t, l.renderDiagram(l.newDiagram(), "")), -1) {
 		if !slices.Contains(keys, match[1]) {
 			keys = append(keys, match[1])
 		}
@@ -27,7 +27,7 @@ func renderedColumns(t *testing.T, l lessonChapter) (keys []string) {
 }
 
 // columnsOnRun returns the keys of the columns that Run shows unfolded for the run of a chapter.
-func columnsOnRun(l lessonChapter) (keys []string) {
+func columnsOnRun(l shownChapter) (keys []string) {
 	at := l.Shown.At
 	_, columns := diagram.New(at.Scenario, l.Shown.Trace(), at.Step, at.Step).Table()
 	for _, c := range columns {
@@ -60,7 +60,7 @@ func TestColumnsKeepTheirOrder(t *testing.T) {
 	t.Parallel()
 	pairs := 0
 	for _, s := range reports {
-		whole, err := readLesson(s)
+		whole, err := readWalkthrough(s)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -81,16 +81,16 @@ func TestColumnsKeepTheirOrder(t *testing.T) {
 
 var curePattern = regexp.MustCompile(`class="thing[^"]* cured`)
 
-func countGreenCells(t *testing.T, l lessonChapter) int {
+func countGreenCells(t *testing.T, l shownChapter) int {
 	t.Helper()
-	return len(curePattern.FindAllString(rendered(t, l.renderStage(l.newStage(), "")), -1))
+	return len(curePattern.FindAllString(rendered(t, l.renderDiagram(l.newDiagram(), "")), -1))
 }
 
 // A chapter may ask which fix works, so only a summary with two runs has the green cell.
 func TestOnlySummariesHaveTheGreenCell(t *testing.T) {
 	t.Parallel()
 	for _, s := range reports {
-		whole, err := readLesson(s)
+		whole, err := readWalkthrough(s)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -106,8 +106,8 @@ func TestOnlySummariesHaveTheGreenCell(t *testing.T) {
 	}
 }
 
-// editedLesson returns the stories of a report, with a text of its walkthrough replaced.
-func editedLesson(t *testing.T, s *engine.Scenario, old, replacement string) fs.FS {
+// editedWalkthrough returns the stories of a report, with a text of its walkthrough replaced.
+func editedWalkthrough(t *testing.T, s *engine.Scenario, old, replacement string) fs.FS {
 	t.Helper()
 	const name = "walk.txt"
 	text, err := fs.ReadFile(s.Stories, name)
@@ -132,21 +132,21 @@ func TestGreenCellNeedsAPatchedRunThatPasses(t *testing.T) {
 		{name: "a fix that fails later", lowerRun: "under om2=cache-over-db"},
 		{name: "another order without the patch", lowerRun: "preset report at 14; run s2.f2.f2.f2.e2.e2.e2.a2"},
 	} {
-		summary := lessonsIn(t, editedLesson(t, hdds17458.Scenario(), lowerRun, c.lowerRun))("summary")
+		summary := walkthroughsIn(t, editedWalkthrough(t, hdds17458.Scenario(), lowerRun, c.lowerRun))("summary")
 		if got := countGreenCells(t, summary); got != c.want {
 			t.Errorf("%s: the summary has %d green cells, want %d", c.name, got, c.want)
 		}
 	}
 }
 
-func chapterOf(t *testing.T, s *engine.Scenario, name, answer string) lessonChapter {
+func chapterOf(t *testing.T, s *engine.Scenario, name, answer string) shownChapter {
 	t.Helper()
-	whole, err := readLesson(s)
+	whole, err := readWalkthrough(s)
 	if err != nil {
 		t.Fatal(err)
 	}
 	all := chaptersOf(t, s, whole)
-	i := slices.IndexFunc(all, func(l lessonChapter) bool { return l.Name == name && l.at.Answer == answer })
+	i := slices.IndexFunc(all, func(l shownChapter) bool { return l.Name == name && l.at.Answer == answer })
 	if i < 0 {
 		t.Fatalf("%s has no chapter %s with the answer %q", s.ID, name, answer)
 	}
@@ -157,7 +157,7 @@ func chapterOf(t *testing.T, s *engine.Scenario, name, answer string) lessonChap
 func TestFailedFlushIsNamed(t *testing.T) {
 	t.Parallel()
 	l := chapterOf(t, hdds17458.Scenario(), "fixes", "trustearly")
-	_, columns := l.newStage().Table()
+	_, columns := l.newDiagram().Table()
 	const om2 = 1
 	if got, want := columns[0].Places[om2].Items[0].Text, "flush fails"; got != want {
 		t.Errorf("entry 1 of om2 says %q, want %q", got, want)

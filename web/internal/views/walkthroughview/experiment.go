@@ -21,11 +21,11 @@ import (
 var trialTones = map[string]fix.Tone{"✕": fix.Bad, "✓": fix.Good}
 
 // shownTrial returns the cell of the experiment whose run the page shows, or nil.
-func (l lessonChapter) shownTrial() *walkthrough.Trial { return l.Experiment.Trial(l.at.Answer) }
+func (l shownChapter) shownTrial() *walkthrough.Trial { return l.Experiment.Trial(l.at.Answer) }
 
 // votedTrial returns the cell on which a class is voting, or nil. The address names it in Guess. When the cell is
 // then tried, Answer names it too, and Guess stays so that the page knows which vote to reveal.
-func (l lessonChapter) votedTrial() *walkthrough.Trial {
+func (l shownChapter) votedTrial() *walkthrough.Trial {
 	if l.at.Answer != "" {
 		return nil
 	}
@@ -36,15 +36,15 @@ func fails(t *walkthrough.Trial) bool { return t.Mark == "✕" }
 
 // restingTrial returns the cell whose run has played to its end on the page, or nil. Unlike shownTrial, it returns
 // nil while the run is still playing.
-func (l lessonChapter) restingTrial() *walkthrough.Trial {
-	if l.at.Way {
+func (l shownChapter) restingTrial() *walkthrough.Trial {
+	if l.at.HasStep {
 		return nil
 	}
 	return l.shownTrial()
 }
 
 // trialAt returns the cell in a row and a column, or nil.
-func (l lessonChapter) trialAt(row, column int) *walkthrough.Trial {
+func (l shownChapter) trialAt(row, column int) *walkthrough.Trial {
 	for i, t := range l.Experiment.Trials {
 		if t.Row == row && t.Column == column {
 			return &l.Experiment.Trials[i]
@@ -54,15 +54,15 @@ func (l lessonChapter) trialAt(row, column int) *walkthrough.Trial {
 }
 
 // hasShortRowLabels reports whether no row of the experiment has a longer label than "Unpatched".
-func (l lessonChapter) hasShortRowLabels() bool {
+func (l shownChapter) hasShortRowLabels() bool {
 	return !slices.ContainsFunc(l.Experiment.Rows, func(label string) bool { return len(label) > len("Unpatched") })
 }
 
-func (l lessonChapter) isNewRow(row int) bool {
+func (l shownChapter) isNewRow(row int) bool {
 	return slices.ContainsFunc(l.Experiment.Trials, func(t walkthrough.Trial) bool { return t.Row == row && !t.IsKnown })
 }
 
-func (l lessonChapter) trialAddress(t *walkthrough.Trial) address.Chapter {
+func (l shownChapter) trialAddress(t *walkthrough.Trial) address.Chapter {
 	at := l.withProgress().Plain()
 	at.Answer = t.Key
 	if !l.offersMarks() {
@@ -72,7 +72,7 @@ func (l lessonChapter) trialAddress(t *walkthrough.Trial) address.Chapter {
 }
 
 // experimentAttrs returns the attributes of the grid that its scripts need.
-func (l lessonChapter) experimentAttrs() templ.Attributes {
+func (l shownChapter) experimentAttrs() templ.Attributes {
 	start := withoutProgress(l.at.Plain())
 	start.Guess = l.at.Guess
 	a := templ.Attributes{
@@ -81,7 +81,7 @@ func (l lessonChapter) experimentAttrs() templ.Attributes {
 		"data-resume":      l.addressURL(l.addressAfterPlayback()),
 		"data-votes-marks": !l.votesOnEachCell(),
 	}
-	if t := l.shownTrial(); t != nil && l.at.Way {
+	if t := l.shownTrial(); t != nil && l.at.HasStep {
 		a["data-rests"] = strings.Trim(fmt.Sprint(l.trialRests(t)), "[]")
 		a["data-known"] = l.lastKnownStep(t)
 	}
@@ -89,12 +89,12 @@ func (l lessonChapter) experimentAttrs() templ.Attributes {
 }
 
 // trialName returns the row and the column of a cell: "Unpatched · after the flush".
-func (l lessonChapter) trialName(t *walkthrough.Trial) string {
+func (l shownChapter) trialName(t *walkthrough.Trial) string {
 	return l.Experiment.Rows[t.Row] + " · " + l.Experiment.Columns[t.Column]
 }
 
 // trialFixName returns "fix A" if the run shown is in a row such as "A: trust the marker", and otherwise "".
-func (l lessonChapter) trialFixName() string {
+func (l shownChapter) trialFixName() string {
 	if t := cmp.Or(l.shownTrial(), l.votedTrial()); t != nil {
 		if letter, _, ok := strings.Cut(l.Experiment.Rows[t.Row], ": "); ok && len(letter) == 1 {
 			return "fix " + letter
@@ -108,7 +108,7 @@ func trialResult(t *walkthrough.Trial) page.Result {
 }
 
 // trialAttrs returns the attributes of a cell's link.
-func (l lessonChapter) trialAttrs(t *walkthrough.Trial) templ.Attributes {
+func (l shownChapter) trialAttrs(t *walkthrough.Trial) templ.Attributes {
 	a := templ.Attributes{"id": "try-" + t.Key}
 	maps.Copy(a, l.playbackAttrsFor(l.trialAddress(t)))
 	if !t.IsKnown && l.votesOnEachCell() {
@@ -124,7 +124,7 @@ func (l lessonChapter) trialAttrs(t *walkthrough.Trial) templ.Attributes {
 }
 
 // trialCode returns the pseudocode of the fix that a cell has tried, or nil.
-func (l lessonChapter) trialCode() templ.Component {
+func (l shownChapter) trialCode() templ.Component {
 	t := l.restingTrial()
 	isSwitched := func(sw engine.Switch) bool { return t.At.Setup.Get(sw.Key) != l.Before.At.Setup.Get(sw.Key) }
 	if t == nil || !slices.ContainsFunc(l.at.Scenario.Switches, isSwitched) {
@@ -134,7 +134,7 @@ func (l lessonChapter) trialCode() templ.Component {
 }
 
 // trialCaption returns the event of the step shown, in the words of the story.
-func (l lessonChapter) trialCaption() string {
+func (l shownChapter) trialCaption() string {
 	t := l.shownTrial()
 	step := l.shownState().Step
 	if step == t.From {

@@ -18,7 +18,7 @@ import (
 // experimentGrid renders the experiment, and each of its cells with cell. On paper it omits the rows of earlier chapters.
 //
 //go:noinline
-func (l lessonChapter) experimentGrid(cell func(*walkthrough.Trial) templ.Component) templ.Component {
+func (l shownChapter) experimentGrid(cell func(*walkthrough.Trial) templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -161,7 +161,7 @@ func (l lessonChapter) experimentGrid(cell func(*walkthrough.Trial) templ.Compon
 }
 
 // experimentPanel renders the grid that the reader tries.
-func (l lessonChapter) experimentPanel() templ.Component {
+func (l shownChapter) experimentPanel() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -260,7 +260,7 @@ func (l lessonChapter) experimentPanel() templ.Component {
 // trialCell renders the link that tries a cell, and beside it the reader's prediction.
 //
 //go:noinline
-func (l lessonChapter) trialCell(t *walkthrough.Trial) templ.Component {
+func (l shownChapter) trialCell(t *walkthrough.Trial) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -480,7 +480,7 @@ func judgementOf(t *walkthrough.Trial, isMarked bool) templ.Component {
 }
 
 //go:noinline
-func (l lessonChapter) trialLink(t *walkthrough.Trial) templ.Component {
+func (l shownChapter) trialLink(t *walkthrough.Trial) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -663,7 +663,7 @@ func countedTrial(t *walkthrough.Trial) templ.Component {
 // trialHeadline renders which cell the stage shows, and its event or its result.
 //
 //go:noinline
-func (l lessonChapter) trialHeadline(t *walkthrough.Trial) templ.Component {
+func (l shownChapter) trialHeadline(t *walkthrough.Trial) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -703,7 +703,7 @@ func (l lessonChapter) trialHeadline(t *walkthrough.Trial) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-		case l.at.Way:
+		case l.at.HasStep:
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 47, "<span id=\"trial-caption\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -793,7 +793,7 @@ func (l lessonChapter) trialHeadline(t *walkthrough.Trial) templ.Component {
 // a question, which static/js/teach/votes.js reads. Their choices show no letters, since those name the fixes.
 //
 //go:noinline
-func (l lessonChapter) experimentTurn() templ.Component {
+func (l shownChapter) experimentTurn() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1031,7 +1031,7 @@ func (l lessonChapter) experimentTurn() templ.Component {
 }
 
 // trialExplanations renders how each cell ends that is new in the chapter, and why.
-func (l lessonChapter) trialExplanations() templ.Component {
+func (l shownChapter) trialExplanations() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1095,7 +1095,7 @@ func (l lessonChapter) trialExplanations() templ.Component {
 }
 
 // resultText renders what follows the reader's turn, for a handout.
-func (l lessonChapter) resultText() templ.Component {
+func (l shownChapter) resultText() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

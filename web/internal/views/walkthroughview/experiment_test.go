@@ -25,7 +25,7 @@ func rendered(t *testing.T, c templ.Component) string {
 // TestGridKeepsItsResults checks that a page has the results of earlier chapters and of its own cell, and no other.
 func TestGridKeepsItsResults(t *testing.T) {
 	told := regexp.MustCompile(`<a class="outcome-cell trial( ok| bad)?" [^>]*id="try-(\w+)"`)
-	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) {
+	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
 		for _, l := range chaptersOf(t, s, whole) {
 			if l.Experiment == nil {
 				continue
@@ -52,7 +52,7 @@ func TestGridKeepsItsResults(t *testing.T) {
 
 // TestVoteShowsTheStartOfItsCell checks that a class sees the versions and data that it is asked about, and no hint.
 func TestVoteShowsTheStartOfItsCell(t *testing.T) {
-	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) {
+	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
 		for _, l := range chaptersOf(t, s, whole) {
 			if l.Experiment == nil || l.at.Answer != "" {
 				continue
@@ -62,12 +62,12 @@ func TestVoteShowsTheStartOfItsCell(t *testing.T) {
 				if at := l.shownState(); at.Setup != trial.At.Setup || !slices.Equal(at.Schedule, trial.At.Schedule[:trial.From]) {
 					t.Errorf("%s shows %s, want the first %d steps of %s", l.at, at, trial.From, trial.At)
 				}
-				for _, n := range l.newStage().Scene.Nodes {
+				for _, n := range l.newDiagram().Scene.Nodes {
 					if tag := rendered(t, l.nodeHeaderControls(n)); strings.Contains(tag, "patched") && l.Experiment.Rows[trial.Row] != "Patched" {
 						t.Errorf("%s tells which fix is the patch: %s", l.at, tag)
 					}
 				}
-				if trial.At.Setup != l.Before.At.Setup && l.newStage().Scene.HasFlag(scene.Cause) {
+				if trial.At.Setup != l.Before.At.Setup && l.newDiagram().Scene.HasFlag(scene.Cause) {
 					t.Errorf("%s marks a cause, which only a fix that fails has", l.at)
 				}
 			}
@@ -76,10 +76,10 @@ func TestVoteShowsTheStartOfItsCell(t *testing.T) {
 }
 
 // followMainButton returns the pages of a chapter, from the page l until the main button leaves that chapter.
-func followMainButton(t *testing.T, l lessonChapter) (pages []lessonChapter) {
+func followMainButton(t *testing.T, l shownChapter) (pages []shownChapter) {
 	t.Helper()
 	for at := l.at; at.Name == l.Name; at, _, _ = pages[len(pages)-1].nextButtonTarget() {
-		pages = append(pages, l.newLessonChapter(l.whole, at))
+		pages = append(pages, l.newShownChapter(l.whole, at))
 		if len(pages) > 1+len(l.Experiment.Trials) {
 			t.Fatalf("from %s, the main button comes to no end", l.at)
 		}
@@ -89,7 +89,7 @@ func followMainButton(t *testing.T, l lessonChapter) (pages []lessonChapter) {
 
 // TestMainButtonShowsEveryPoint starts each experiment at each of its cells, and at none.
 func TestMainButtonShowsEveryPoint(t *testing.T) {
-	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) {
+	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
 		for _, start := range chaptersOf(t, s, whole) {
 			if start.Experiment == nil {
 				continue
@@ -113,7 +113,7 @@ func TestMainButtonShowsEveryPoint(t *testing.T) {
 
 // TestPointsHaveBothOutcomes checks that the main button plays a cell that passes, and one that fails if there is any.
 func TestPointsHaveBothOutcomes(t *testing.T) {
-	eachArc(t, func(t *testing.T, _ *engine.Scenario, whole *walkthrough.Walk) {
+	eachArc(t, func(t *testing.T, _ *engine.Scenario, whole *walkthrough.Walkthrough) {
 		for _, c := range whole.Chapters {
 			if c.Experiment == nil {
 				continue
@@ -136,13 +136,13 @@ func TestPointsHaveBothOutcomes(t *testing.T) {
 // TestKnownCauseStays checks a question and an experiment that come after the cause has been shown.
 func TestKnownCauseStays(t *testing.T) {
 	s := engine.Find(reports, "hdds-16832")
-	whole, err := readLesson(s)
+	whole, err := readWalkthrough(s)
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := map[string]bool{"nobody-can-write": false, "second-om": false, "stranded": true, "fixes": true}
 	for _, l := range chaptersOf(t, s, whole) {
-		if isMarked, ok := want[l.Name]; ok && l.at.Answer == "" && l.newStage().Scene.HasFlag(scene.Cause) != isMarked {
+		if isMarked, ok := want[l.Name]; ok && l.at.Answer == "" && l.newDiagram().Scene.HasFlag(scene.Cause) != isMarked {
 			t.Errorf("%s marks the cause: %v, want %v", l.at, !isMarked, isMarked)
 		}
 	}
@@ -152,7 +152,7 @@ func TestKnownCauseStays(t *testing.T) {
 func TestIntroductionStaysSmall(t *testing.T) {
 	t.Parallel()
 	l := chapterOf(t, reportOf("hdds-17458"), "timing", "oldearly")
-	l.at.Way = true
+	l.at.HasStep = true
 	l.at.Step = l.playbackRange().from
 	for seen, want := range map[string]bool{"": false, "oldevicted": true} {
 		l.at.Seen = seen

@@ -22,9 +22,9 @@ import (
 // Handler serves the chapters, the worksheet and the notes of each walkthrough.
 type Handler struct {
 	*httpx.Env
-	view    View
-	walks   map[string]func() (*walkthrough.Walk, error) // by scenario ID
-	primers map[string]func() (*walkthrough.Walk, error)
+	view         View
+	walkthroughs map[string]func() (*walkthrough.Walkthrough, error) // by scenario ID
+	primers      map[string]func() (*walkthrough.Walkthrough, error)
 }
 
 // NewHandler returns a Handler that parses each walkthrough when it is first requested.
@@ -38,15 +38,15 @@ func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
 			OnPanic:  env.Failures.Record,
 			pictures: &sync.Map{},
 		},
-		walks:   map[string]func() (*walkthrough.Walk, error){},
-		primers: map[string]func() (*walkthrough.Walk, error){},
+		walkthroughs: map[string]func() (*walkthrough.Walkthrough, error){},
+		primers:      map[string]func() (*walkthrough.Walkthrough, error){},
 	}
 	for _, sc := range env.Catalog.Reports {
 		if walkthrough.Has(sc) {
-			h.walks[sc.ID] = sync.OnceValues(func() (*walkthrough.Walk, error) { return walkthrough.Read(sc) })
+			h.walkthroughs[sc.ID] = sync.OnceValues(func() (*walkthrough.Walkthrough, error) { return walkthrough.Read(sc) })
 		}
 		if walkthrough.HasPrimer(sc) {
-			h.primers[sc.ID] = sync.OnceValues(func() (*walkthrough.Walk, error) { return walkthrough.ReadPrimer(sc) })
+			h.primers[sc.ID] = sync.OnceValues(func() (*walkthrough.Walkthrough, error) { return walkthrough.ReadPrimer(sc) })
 		}
 	}
 	return h
@@ -66,7 +66,7 @@ func (h *Handler) CanonicalChapter(at address.Chapter) (address.Chapter, error) 
 // resolvedChapter is a chapter together with its parsed walkthrough.
 type resolvedChapter struct {
 	at      address.Chapter
-	whole   *walkthrough.Walk
+	whole   *walkthrough.Walkthrough
 	stops   []notes.Stop // a reader's notes, if the link carries them
 	warning string       // why an older link leads here, or ""
 }
@@ -126,7 +126,7 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 	to, note, ok := Resolve(at, whole)
 	if !ok {
 		detail := fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, engine.Quote(at.Name))
-		begin := page.NavLink{Label: "Begin the walkthrough", Href: h.Tour(at.Scenario, at.Short)}
+		begin := page.NavLink{Label: "Begin the walkthrough", Href: h.FirstChapterURL(at.Scenario, at.Short)}
 		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is nothing here", detail, begin)
 	}
 	return resolvedChapter{at: to, whole: whole, warning: note}, nil
@@ -194,8 +194,8 @@ func (h *Handler) parseChapter(r *http.Request) (address.Chapter, error) {
 
 // loadWalkthrough returns the walkthrough or the primer of a scenario. Its errors are ready to be
 // shown as pages.
-func (h *Handler) loadWalkthrough(sc *engine.Scenario, isPrimer bool) (*walkthrough.Walk, error) {
-	all := h.walks
+func (h *Handler) loadWalkthrough(sc *engine.Scenario, isPrimer bool) (*walkthrough.Walkthrough, error) {
+	all := h.walkthroughs
 	name := "walkthrough"
 	if isPrimer {
 		all = h.primers

@@ -20,7 +20,7 @@ func resolveNotesChapter(at address.Chapter) (resolvedChapter, error) {
 		return resolvedChapter{}, notesview.Refusal(err)
 	}
 	at.Text = packed
-	whole := &walkthrough.Walk{Title: "The notes of this link"}
+	whole := &walkthrough.Walkthrough{Title: "The notes of this link"}
 	stops := draft.Stops(at.Scenario)
 	for i, stop := range stops {
 		whole.Chapters = append(whole.Chapters, walkthrough.Chapter{

@@ -17,7 +17,7 @@ type Handout struct {
 	page.Frame
 	View
 	Scenario *engine.Scenario
-	Whole    *walkthrough.Walk
+	Whole    *walkthrough.Walkthrough
 	minutes  []int // by chapter
 }
 
@@ -47,9 +47,9 @@ func (h Handout) worksheetAndNotesLinks() (worksheet, notes page.NavLink) {
 }
 
 // printedChapters returns the main chapters, each before the reader's turn.
-func (h Handout) printedChapters() (all []lessonChapter) {
+func (h Handout) printedChapters() (all []shownChapter) {
 	for _, c := range h.Whole.Chapters[:h.Whole.Main()] {
-		l := h.newLessonChapter(h.Whole, address.Chapter{Scenario: h.Scenario, Name: c.Name})
+		l := h.newShownChapter(h.Whole, address.Chapter{Scenario: h.Scenario, Name: c.Name})
 		l.isPrinted = true
 		all = append(all, l)
 	}
@@ -57,16 +57,16 @@ func (h Handout) printedChapters() (all []lessonChapter) {
 }
 
 // worksheetChapters returns the main chapters that ask a question, or all if none does.
-func (h Handout) worksheetChapters() []lessonChapter {
+func (h Handout) worksheetChapters() []shownChapter {
 	all := h.printedChapters()
-	if !slices.ContainsFunc(all, lessonChapter.Asks) {
+	if !slices.ContainsFunc(all, shownChapter.Asks) {
 		return all
 	}
-	return slices.DeleteFunc(all, func(l lessonChapter) bool { return !l.Asks() })
+	return slices.DeleteFunc(all, func(l shownChapter) bool { return !l.Asks() })
 }
 
 // afterTurn returns the chapter as it is after the reader's turn.
-func (l lessonChapter) afterTurn() lessonChapter {
+func (l shownChapter) afterTurn() shownChapter {
 	l.at = l.addressAfterMove()
 	return l
 }
@@ -81,8 +81,8 @@ func (h Handout) totalMinutes() (sum int) {
 // gridChapters returns the chapters with an experiment. It returns nil unless the author has written the rules by
 // which a student can work out the grid on paper. With those rules, the worksheet prints only the first chapter
 // and the grids.
-func (h Handout) gridChapters() []lessonChapter {
-	grids := slices.DeleteFunc(h.printedChapters(), func(l lessonChapter) bool { return l.Experiment == nil })
+func (h Handout) gridChapters() []shownChapter {
+	grids := slices.DeleteFunc(h.printedChapters(), func(l shownChapter) bool { return l.Experiment == nil })
 	if len(grids) == 0 || grids[0].Experiment.Rules == nil {
 		return nil
 	}
@@ -91,7 +91,7 @@ func (h Handout) gridChapters() []lessonChapter {
 
 // withoutGiveaway returns the chapter as a worksheet prints its grid. A grid that tries fixes only on the one case
 // that failed in an earlier grid must not name that case, because a student sees both grids at once.
-func (l lessonChapter) withoutGiveaway() lessonChapter {
+func (l shownChapter) withoutGiveaway() shownChapter {
 	hasEarlierResult := slices.ContainsFunc(l.Experiment.Trials, func(t walkthrough.Trial) bool { return t.IsKnown })
 	if len(l.Experiment.Columns) > 1 || !hasEarlierResult {
 		return l
@@ -103,11 +103,11 @@ func (l lessonChapter) withoutGiveaway() lessonChapter {
 }
 
 // questionChapters returns the chapters that the answer key covers.
-func (h Handout) questionChapters() []lessonChapter {
+func (h Handout) questionChapters() []shownChapter {
 	if grids := h.gridChapters(); grids != nil {
 		return grids
 	}
-	return slices.DeleteFunc(h.printedChapters(), func(l lessonChapter) bool { return !l.Asks() })
+	return slices.DeleteFunc(h.printedChapters(), func(l shownChapter) bool { return !l.Asks() })
 }
 
 // glossaryTerms returns the words of the glossary that the worksheet uses, each once.

@@ -155,7 +155,7 @@ func (h Handout) Worksheet() templ.Component {
 // printedFailure renders the chapter with which a walkthrough begins. Later pictures would give answers away.
 //
 //go:noinline
-func (l lessonChapter) printedFailure() templ.Component {
+func (l shownChapter) printedFailure() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -210,7 +210,7 @@ func (l lessonChapter) printedFailure() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = l.printedStage().Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = l.printedDiagram().Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -225,7 +225,7 @@ func (l lessonChapter) printedFailure() templ.Component {
 // printedGrid renders the rules of an experiment, its question and its empty grid.
 //
 //go:noinline
-func (l lessonChapter) printedGrid() templ.Component {
+func (l shownChapter) printedGrid() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -794,7 +794,7 @@ func (h Handout) pageShell(class string, other page.NavLink) templ.Component {
 	})
 }
 
-func (l lessonChapter) numberedHeading() templ.Component {
+func (l shownChapter) numberedHeading() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -858,7 +858,7 @@ func (l lessonChapter) numberedHeading() templ.Component {
 	})
 }
 
-func (l lessonChapter) printedStage() templ.Component {
+func (l shownChapter) printedDiagram() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -875,7 +875,7 @@ func (l lessonChapter) printedStage() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = l.renderStage(l.newStage(), l.Name+"-").Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = l.renderDiagram(l.newDiagram(), l.Name+"-").Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -887,7 +887,7 @@ func (l lessonChapter) printedStage() templ.Component {
 // the next picture shows the answer.
 //
 //go:noinline
-func (l lessonChapter) printedChapter() templ.Component {
+func (l shownChapter) printedChapter() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1007,7 +1007,7 @@ func (l lessonChapter) printedChapter() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = l.afterTurn().printedStage().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = l.afterTurn().printedDiagram().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1022,7 +1022,7 @@ func (l lessonChapter) printedChapter() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = l.printedStage().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = l.printedDiagram().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1133,7 +1133,7 @@ func (l lessonChapter) printedChapter() templ.Component {
 }
 
 // printedOrders renders the two orders as a list, since paper has no buttons.
-func (l lessonChapter) printedOrders() templ.Component {
+func (l shownChapter) printedOrders() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1197,7 +1197,7 @@ func (l lessonChapter) printedOrders() templ.Component {
 // printedSolution renders the answer to a chapter's question in words.
 //
 //go:noinline
-func (l lessonChapter) printedSolution() templ.Component {
+func (l shownChapter) printedSolution() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1307,7 +1307,7 @@ func (l lessonChapter) printedSolution() templ.Component {
 }
 
 // harmlessOrderSolution renders the harmless order, and how it ends.
-func (l lessonChapter) harmlessOrderSolution() templ.Component {
+func (l shownChapter) harmlessOrderSolution() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1342,7 +1342,7 @@ func (l lessonChapter) harmlessOrderSolution() templ.Component {
 }
 
 // correctChoice renders the letter and the text of the right answer.
-func (l lessonChapter) correctChoice() templ.Component {
+func (l shownChapter) correctChoice() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1389,7 +1389,7 @@ func (l lessonChapter) correctChoice() templ.Component {
 }
 
 // wrongChoiceList renders the wrong answers, each with the reason why it is wrong.
-func (l lessonChapter) wrongChoiceList() templ.Component {
+func (l shownChapter) wrongChoiceList() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1447,7 +1447,7 @@ func (l lessonChapter) wrongChoiceList() templ.Component {
 // afterwards.
 //
 //go:noinline
-func (l lessonChapter) speakerInstructions() templ.Component {
+func (l shownChapter) speakerInstructions() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

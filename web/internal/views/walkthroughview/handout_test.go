@@ -24,8 +24,8 @@ func TestPrintedAnswersEndWithOneMark(t *testing.T) {
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
-			text := strings.ReplaceAll(walkWithAnswers, "ANSWER", tt.written)
-			open := lessonsIn(t, fstest.MapFS{"walk.txt": {Data: []byte(text)}})
+			text := strings.ReplaceAll(walkthroughWithAnswers, "ANSWER", tt.written)
+			open := walkthroughsIn(t, fstest.MapFS{"walk.txt": {Data: []byte(text)}})
 			want := tt.want + " Because."
 			for part, html := range map[string]string{
 				"wrong answer":   rendered(t, open("ask").wrongChoiceList()),
@@ -39,8 +39,8 @@ func TestPrintedAnswersEndWithOneMark(t *testing.T) {
 	}
 }
 
-// walkWithAnswers has the word ANSWER in place of a wrong answer and of a harmless order.
-const walkWithAnswers = `# Title
+// walkthroughWithAnswers has the word ANSWER in place of a wrong answer and of a harmless order.
+const walkthroughWithAnswers = `# Title
 
 ## Ask
 {{chapter ask}}

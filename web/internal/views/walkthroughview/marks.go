@@ -21,22 +21,22 @@ const noFailure = "none"
 
 // offersMarks reports whether the reader can mark cells. They cannot if the address has a guess, because the page
 // then asks about that one cell.
-func (l lessonChapter) offersMarks() bool { return l.at.Guess == "" }
+func (l shownChapter) offersMarks() bool { return l.at.Guess == "" }
 
-func (l lessonChapter) votesOnEachCell() bool {
+func (l shownChapter) votesOnEachCell() bool {
 	return !l.offersMarks() || len(l.openTrials()) > maxMarkedInClass
 }
 
 // awaitsMarks reports whether the chapter asks the reader which cells of its experiment fail.
-func (l lessonChapter) awaitsMarks() bool {
+func (l shownChapter) awaitsMarks() bool {
 	return l.Experiment != nil && l.votedTrial() == nil && l.isUntouched()
 }
 
-func (l lessonChapter) isMarked(key string) bool { return lists(l.at.Marks, key) }
+func (l shownChapter) isMarked(key string) bool { return lists(l.at.Marks, key) }
 
 // isJudged reports whether the grid says if the reader was right about a cell. It does if the result is shown, and
 // the reader had made a prediction before they saw it.
-func (l lessonChapter) isJudged(t *walkthrough.Trial) bool {
+func (l shownChapter) isJudged(t *walkthrough.Trial) bool {
 	if !l.showsResultOf(t) || lists(l.at.Seen, t.Key) {
 		return false
 	}
@@ -56,7 +56,7 @@ func judgement(t *walkthrough.Trial, isMarked bool) (words string, isRight bool)
 
 // markAttrs returns the attributes of the link that sets or clears the mark of a cell. It leads nowhere once the
 // cell is being tried.
-func (l lessonChapter) markAttrs(t *walkthrough.Trial) templ.Attributes {
+func (l shownChapter) markAttrs(t *walkthrough.Trial) templ.Attributes {
 	a := templ.Attributes{
 		"data-marked": l.isMarked(t.Key),
 		"data-name":   l.trialName(t),
@@ -75,14 +75,14 @@ func (l lessonChapter) markAttrs(t *walkthrough.Trial) templ.Attributes {
 	at.Marks = l.listCells(func(key string) bool { return l.isMarked(key) != (key == t.Key) })
 	a["href"] = l.addressURL(at)
 	l.at = at
-	if at.Way {
+	if at.HasStep {
 		maps.Copy(a, l.playbackAttrs(at.Step)) // the cell that is playing continues after the click
 	}
 	return a
 }
 
 // noFailureAttrs returns the attributes of the link "None of them", which can be chosen until a cell is tried.
-func (l lessonChapter) noFailureAttrs() templ.Attributes {
+func (l shownChapter) noFailureAttrs() templ.Attributes {
 	a := templ.Attributes{"data-marked": l.at.Marks == noFailure, "data-name": "None of them"}
 	if !l.isUntouched() {
 		return a

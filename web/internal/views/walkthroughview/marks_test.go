@@ -11,7 +11,7 @@ import (
 
 // withOpenCells returns l with an experiment of n open cells, each a copy of its first cell. No walkthrough of ours
 // has a grid too large for one vote, but another module's may.
-func withOpenCells(l lessonChapter, n int) lessonChapter {
+func withOpenCells(l shownChapter, n int) shownChapter {
 	experiment := *l.Experiment
 	experiment.Rows = experiment.Rows[:1]
 	experiment.Columns = nil
@@ -30,7 +30,7 @@ func withOpenCells(l lessonChapter, n int) lessonChapter {
 }
 
 func TestClassVotesOnEachCellOfALargeGrid(t *testing.T) {
-	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) {
+	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
 		for _, l := range chaptersOf(t, s, whole) {
 			if l.Experiment == nil || l.at.Answer != "" {
 				continue

@@ -35,7 +35,7 @@ func (names diagramNames) add(name string, r referent) {
 
 // drawnNames returns the names of the nodes and the introduced places of a scene. A place goes by
 // its title and its short name. Titles take precedence.
-func (l lessonChapter) drawnNames(drawing scene.Scene) diagramNames {
+func (l shownChapter) drawnNames(drawing scene.Scene) diagramNames {
 	if l.Overview || l.whole.IsExplicit {
 		return nil
 	}
@@ -58,7 +58,7 @@ func (l lessonChapter) drawnNames(drawing scene.Scene) diagramNames {
 
 // shortName returns the noun of a title of two words, such as "cache" for "Table cache". It is empty
 // unless the glossary has the title or the noun, since "To evict" and "Term 2" have none.
-func (l lessonChapter) shortName(title string) string {
+func (l shownChapter) shortName(title string) string {
 	words := strings.Fields(title)
 	if len(words) != 2 {
 		return ""

@@ -22,9 +22,9 @@ const patchedLabel = "patched"
 // versionLabel names the code that a component runs. It is empty for the shipped code.
 func versionLabel(setup engine.Setup, component string) string {
 	s := setup.Scenario()
-	shipped, ok := s.Shipped()
+	unpatched, ok := s.Unpatched()
 	if !ok {
-		shipped = s.Default()
+		unpatched = s.Default()
 	}
 	patched, isPatched := s.Named(patchedLabel)
 	var titles []string
@@ -37,7 +37,7 @@ func versionLabel(setup engine.Setup, component string) string {
 			// A version that the patch gives to another component also counts, unless it is the default.
 			isPatched = sw.Version && choice != sw.Choices[0].Key && anyComponentRuns(patched, choice)
 		}
-		if !shipped.Is(sw.Key, choice) {
+		if !unpatched.Is(sw.Key, choice) {
 			i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == choice })
 			titles = append(titles, sw.Choices[i].Title)
 		}
@@ -56,7 +56,7 @@ func anyComponentRuns(setup engine.Setup, version string) bool {
 
 // nodeHeaderControls returns the patch switch of a node, or else the label of its version and the
 // button of the reader's move. The node's header has room for them, so they cover and move nothing.
-func (l lessonChapter) nodeHeaderControls(n scene.Node) templ.Component {
+func (l shownChapter) nodeHeaderControls(n scene.Node) templ.Component {
 	if !l.isPrinted && l.Move != nil && l.Move.IsFlip() && slices.Contains(l.Move.Components(), n.Key) {
 		return l.patchSwitch(n.Key)
 	}
@@ -80,7 +80,7 @@ func (l lessonChapter) nodeHeaderControls(n scene.Node) templ.Component {
 
 // nodeFooterButton returns the button of the reader's move for a node that is drawn as a flat bar, such as a
 // client. It returns nil for other nodes, which have the button in their header.
-func (l lessonChapter) nodeFooterButton(n scene.Node) templ.Component {
+func (l shownChapter) nodeFooterButton(n scene.Node) templ.Component {
 	if n.Size != scene.Outside || !l.hasMoveButtonOn(n) {
 		return nil
 	}
@@ -89,7 +89,7 @@ func (l lessonChapter) nodeFooterButton(n scene.Node) templ.Component {
 
 // hasMoveButtonOn reports whether the button of the reader's move is on node n. A choice between
 // two orders is beside the text instead.
-func (l lessonChapter) hasMoveButtonOn(n scene.Node) bool {
+func (l shownChapter) hasMoveButtonOn(n scene.Node) bool {
 	if l.isPrinted || l.Move == nil {
 		return false
 	}
@@ -98,12 +98,12 @@ func (l lessonChapter) hasMoveButtonOn(n scene.Node) bool {
 }
 
 // moveButtonText returns the text on the button of the move.
-func (l lessonChapter) moveButtonText() string {
+func (l shownChapter) moveButtonText() string {
 	return controls.StepCommand(l.Shown.Trace(), l.Move.At.Step)
 }
 
 // controlsWithoutNode returns the controls of the move whose component the scene does not draw.
-func (l lessonChapter) controlsWithoutNode(drawing scene.Scene) []templ.Component {
+func (l shownChapter) controlsWithoutNode(drawing scene.Scene) []templ.Component {
 	if l.Move == nil || l.Move.Rival() != nil {
 		return nil
 	}
@@ -121,9 +121,9 @@ func (l lessonChapter) controlsWithoutNode(drawing scene.Scene) []templ.Componen
 
 // switchState returns the label of a component's switch, whether it is on, and whether the reader
 // has yet to flip it.
-func (l lessonChapter) switchState(component string) (label string, isOn, isDue bool) {
+func (l shownChapter) switchState(component string) (label string, isOn, isDue bool) {
 	isFlipped := slices.Contains(l.flippedComponents(), component)
-	isDue = !isFlipped && !l.at.Way
+	isDue = !isFlipped && !l.at.HasStep
 	if label := versionLabel(l.Move.At.Setup, component); label == patchedLabel {
 		return "patch", isFlipped, isDue
 	} else if label != "" {
@@ -133,7 +133,7 @@ func (l lessonChapter) switchState(component string) (label string, isOn, isDue 
 }
 
 // addressAfterMove returns the address after the move, with the reader's guess as the answer.
-func (l lessonChapter) addressAfterMove() address.Chapter {
+func (l shownChapter) addressAfterMove() address.Chapter {
 	at := l.at.Plain()
 	at.Answer = cmp.Or(l.addressBeforeTurn().Guess, address.Revealed)
 	return at
@@ -141,14 +141,14 @@ func (l lessonChapter) addressAfterMove() address.Chapter {
 
 // turnButtonAttrs returns the attributes of a button of the chapter's form that leads to another
 // address of the chapter.
-func (l lessonChapter) turnButtonAttrs(to address.Chapter) templ.Attributes {
+func (l shownChapter) turnButtonAttrs(to address.Chapter) templ.Attributes {
 	a := templ.Attributes{"name": "answer", "value": to.Answer}
 	maps.Copy(a, l.playbackAttrsFor(to))
 	return a
 }
 
 // describeMove returns the chapter's move in words.
-func (l lessonChapter) describeMove() string {
+func (l shownChapter) describeMove() string {
 	if l.Move.IsFlip() {
 		return l.describeFlippedVersions(l.Move.Components())
 	}
@@ -157,7 +157,7 @@ func (l lessonChapter) describeMove() string {
 
 // describeFlippedVersions returns a sentence for each component on the version that it runs after
 // its switch is flipped.
-func (l lessonChapter) describeFlippedVersions(components []string) string {
+func (l shownChapter) describeFlippedVersions(components []string) string {
 	var all []string
 	for _, key := range components {
 		title := l.at.Scenario.TitleOf(key)

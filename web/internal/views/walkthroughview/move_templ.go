@@ -13,7 +13,7 @@ import templruntime "github.com/a-h/templ/runtime"
 // back.
 //
 //go:noinline
-func (l lessonChapter) patchSwitch(component string) templ.Component {
+func (l shownChapter) patchSwitch(component string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -138,7 +138,7 @@ func (l lessonChapter) patchSwitch(component string) templ.Component {
 }
 
 // moveButton renders the button of the reader's move, while the chapter waits for it.
-func (l lessonChapter) moveButton() templ.Component {
+func (l shownChapter) moveButton() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -400,7 +400,7 @@ func labelPlaceholder() templ.Component {
 // the text.
 //
 //go:noinline
-func (l lessonChapter) moveInstruction() templ.Component {
+func (l shownChapter) moveInstruction() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -492,7 +492,7 @@ func (l lessonChapter) moveInstruction() templ.Component {
 // orderResultPanel renders whether the order that has played does harm.
 //
 //go:noinline
-func (l lessonChapter) orderResultPanel() templ.Component {
+func (l shownChapter) orderResultPanel() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -641,7 +641,7 @@ func (l lessonChapter) orderResultPanel() templ.Component {
 }
 
 // orderQuestion renders the question "Which order fails?", with a button for each order.
-func (l lessonChapter) orderQuestion() templ.Component {
+func (l shownChapter) orderQuestion() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -729,7 +729,7 @@ func (l lessonChapter) orderQuestion() templ.Component {
 }
 
 // harmlessOrderLink renders the link from the result of the move to the harmless order.
-func (l lessonChapter) harmlessOrderLink() templ.Component {
+func (l shownChapter) harmlessOrderLink() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -792,7 +792,7 @@ func (l lessonChapter) harmlessOrderLink() templ.Component {
 // detourResultPanel renders the result of flipping only some of the switches.
 //
 //go:noinline
-func (l lessonChapter) detourResultPanel() templ.Component {
+func (l shownChapter) detourResultPanel() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

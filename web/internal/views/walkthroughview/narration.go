@@ -19,7 +19,7 @@ var placeholderPattern = regexp.MustCompile(`(?:\{\{(.*?)\}\}|\[\[(.*?)\]\])([.,
 
 // renderNarration converts a narration from Markdown to HTML, and fills its placeholders with the
 // values of p. It leaves out raw HTML.
-func (l lessonChapter) renderNarration(markdown string, p walkthrough.Part) string {
+func (l shownChapter) renderNarration(markdown string, p walkthrough.Part) string {
 	var filled []string // pairs of a marker, which survives Markdown, and the HTML that replaces it afterwards
 	markdown = placeholderPattern.ReplaceAllStringFunc(markdown, func(mark string) string {
 		m := placeholderPattern.FindStringSubmatch(mark)
@@ -44,13 +44,13 @@ func (l lessonChapter) renderNarration(markdown string, p walkthrough.Part) stri
 }
 
 // renderInline renders one paragraph without the element around it.
-func (l lessonChapter) renderInline(markdown string, p walkthrough.Part) string {
+func (l shownChapter) renderInline(markdown string, p walkthrough.Part) string {
 	return strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(l.renderNarration(markdown, p)), "<p>"), "</p>")
 }
 
 // fillPlaceholder returns the HTML for a placeholder in the state of p, and whether it may need a
 // line break. An invalid placeholder stays as it is, and a test of the walkthroughs reports it.
-func (l lessonChapter) fillPlaceholder(mark string, p walkthrough.Part) (says string, isLong bool) {
+func (l shownChapter) fillPlaceholder(mark string, p walkthrough.Part) (says string, isLong bool) {
 	m, err := p.Fill(mark)
 	text := html.EscapeString(m.Text)
 	switch {
@@ -71,7 +71,7 @@ func (l lessonChapter) fillPlaceholder(mark string, p walkthrough.Part) (says st
 
 // renderTerm returns the HTML of a glossary term, with its explanation as a tip. In a handout it
 // links to the glossary instead.
-func (l lessonChapter) renderTerm(mark string) string {
+func (l shownChapter) renderTerm(mark string) string {
 	name, word, ok := strings.Cut(mark, "|")
 	if !ok {
 		word = name

@@ -26,7 +26,7 @@ func withoutChoice(at address.Chapter, c walkthrough.Chapter) address.Chapter {
 
 // movedAnswer handles an old link that answers a question that has been removed. It returns the name of the chapter
 // that now shows the state after that question. ok is false for any other link.
-func movedAnswer(at address.Chapter, whole *walkthrough.Walk) (name string, ok bool) {
+func movedAnswer(at address.Chapter, whole *walkthrough.Walkthrough) (name string, ok bool) {
 	if at.Answer == "" {
 		return "", false
 	}
@@ -41,11 +41,11 @@ func movedAnswer(at address.Chapter, whole *walkthrough.Walk) (name string, ok b
 // findFormerState handles an old link to a chapter that the chapter at index has replaced. It returns the address at
 // which the new chapter shows the same state as the link did. ok is false if that state is not known, or if the new
 // chapter does not play it.
-func findFormerState(at address.Chapter, whole *walkthrough.Walk, index int) (same address.Chapter, ok bool) {
+func findFormerState(at address.Chapter, whole *walkthrough.Walkthrough, index int) (same address.Chapter, ok bool) {
 	version := whole.Version(at.Short)
 	c := version.Chapters[index]
 	digest := at.Digest
-	if digest == "" && !at.Way && !walkthrough.IsDetourKey(at.Answer) {
+	if digest == "" && !at.HasStep && !walkthrough.IsDetourKey(at.Answer) {
 		before, after := c.WasShowing[at.Name][0], c.WasShowing[at.Name][1]
 		digest = after
 		if at.Answer == "" {
@@ -65,7 +65,7 @@ func findFormerState(at address.Chapter, whole *walkthrough.Walk, index int) (sa
 	}
 	var onTheWay []address.Chapter
 	for _, answer := range answers {
-		l := lessonChapter{Chapter: c, whole: whole, version: version, index: index}
+		l := shownChapter{Chapter: c, whole: whole, version: version, index: index}
 		l.at = address.Chapter{Scenario: at.Scenario, Name: c.Name, Short: at.Short && version != whole, Answer: answer}
 		if l.digest() == digest {
 			return l.at, true
@@ -91,7 +91,7 @@ func withFormerChoice(same, old address.Chapter, c walkthrough.Chapter) (to addr
 	}
 	isSameSideOfTurn := (same.Answer == "") == (old.Answer == "")
 	hasNoMoveToGuess := same.Answer == "" && c.Move == nil
-	if c.Ask == nil || same.Way || !isSameSideOfTurn || hasNoMoveToGuess {
+	if c.Ask == nil || same.HasStep || !isSameSideOfTurn || hasNoMoveToGuess {
 		return same, questionChanged
 	}
 	if _, isOffered := c.Ask.Choose(key); !isOffered {

@@ -25,12 +25,12 @@ func TestChangedQuestionKeepsState(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		whole, err := readLesson(at.Scenario)
+		whole, err := readWalkthrough(at.Scenario)
 		if err != nil {
 			t.Fatal(err)
 		}
 		to, note, _ := Resolve(at, whole)
-		if got := (View{}).newLessonChapter(whole, to).digest(); got != wantDigest {
+		if got := (View{}).newShownChapter(whole, to).digest(); got != wantDigest {
 			t.Errorf("%s leads to %s with the state %s, want %s", link, to, got, wantDigest)
 		}
 		if wantsNote := query != ""; wantsNote != (note != "") {
@@ -55,7 +55,7 @@ func TestFormerChapters(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		whole, err := readLesson(at.Scenario)
+		whole, err := readWalkthrough(at.Scenario)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -29,13 +29,13 @@ type picture struct {
 
 // A pictureKey names a chapter in the long or the short version of a lesson.
 type pictureKey struct {
-	whole   *walkthrough.Walk
+	whole   *walkthrough.Walkthrough
 	name    string
 	isShort bool
 }
 
 // picture returns the chapter's picture. It is cached, because computing it draws the scenes of the whole lesson.
-func (l lessonChapter) picture() picture {
+func (l shownChapter) picture() picture {
 	key := pictureKey{l.whole, l.Name, l.at.Short}
 	find, _ := l.pictures.LoadOrStore(key, sync.OnceValue(func() picture {
 		found := l.findPicture()
@@ -47,7 +47,7 @@ func (l lessonChapter) picture() picture {
 }
 
 // marksCause reports whether the stage marks the cause of the bug in the last state of a chapter.
-func (l lessonChapter) marksCause(c walkthrough.Chapter) bool {
+func (l shownChapter) marksCause(c walkthrough.Chapter) bool {
 	at := c.Shown.At
 	st := diagram.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, at.Step)
 	if f := analysis.Analyze(l.Replays.Known(), at).Extended; f != nil {
@@ -62,16 +62,16 @@ func (l lessonChapter) marksCause(c walkthrough.Chapter) bool {
 //   - Main chapters with the same number of servers share a picture.
 //   - Maintainers' chapters with the same setup share a picture. They use the picture of the main part instead if
 //     that part has their setup and all their places.
-func (l lessonChapter) findPicture() picture {
+func (l shownChapter) findPicture() picture {
 	if l.First().IsArranged() {
 		return arrangementOf(l.Chapter)
 	}
-	if l.isOpeningHarm() {
+	if l.isOpeningFailure() {
 		return pictureOf(l.Chapter)
 	}
 	main := l.whole.Chapters[:l.whole.Main()]
 	rest := l.whole.Chapters[l.whole.Main():]
-	if l.beginsWithHarm() {
+	if l.beginsWithFailure() {
 		main = main[1:]
 	}
 	if !l.Maintainers {
@@ -120,7 +120,7 @@ func allParts(c walkthrough.Chapter) []walkthrough.Part {
 }
 
 // sharesSetupWith reports whether both chapters show one setup, before or after the reader's turn.
-func (l lessonChapter) sharesSetupWith(c walkthrough.Chapter) bool {
+func (l shownChapter) sharesSetupWith(c walkthrough.Chapter) bool {
 	own := []engine.Setup{l.First().At.Setup, l.Shown.At.Setup}
 	return slices.Contains(own, c.First().At.Setup) || slices.Contains(own, c.Shown.At.Setup)
 }
@@ -191,7 +191,7 @@ func discussedPlaces(c walkthrough.Chapter) map[string]bool {
 }
 
 // namesTitleOf reports whether the chapter's text has the title of a place, even without one of its values.
-func (l lessonChapter) namesTitleOf(p scene.Place) bool {
+func (l shownChapter) namesTitleOf(p scene.Place) bool {
 	return strings.Contains(spacedWords(l.Before.Text+" "+l.Shown.Text), spacedWords(p.Title))
 }
 

@@ -20,16 +20,16 @@ import (
 var reports = enginetest.ReuseMachines(scenarios.All())
 
 // The tests share lessons and their pictures, as the requests to a server do.
-var knownLessons, knownPictures sync.Map
+var knownWalkthroughs, knownPictures sync.Map
 
-// readLesson is [walk.Read], but plays each lesson only once.
-func readLesson(s *engine.Scenario) (*walkthrough.Walk, error) {
-	read, _ := knownLessons.LoadOrStore(s, sync.OnceValues(func() (*walkthrough.Walk, error) { return walkthrough.Read(s) }))
-	return read.(func() (*walkthrough.Walk, error))()
+// readWalkthrough is [walk.Read], but plays each lesson only once.
+func readWalkthrough(s *engine.Scenario) (*walkthrough.Walkthrough, error) {
+	read, _ := knownWalkthroughs.LoadOrStore(s, sync.OnceValues(func() (*walkthrough.Walkthrough, error) { return walkthrough.Read(s) }))
+	return read.(func() (*walkthrough.Walkthrough, error))()
 }
 
 // chaptersOf returns the chapters of a walkthrough that have a stage, before and after the reader's turn.
-func chaptersOf(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) (all []lessonChapter) {
+func chaptersOf(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) (all []shownChapter) {
 	fail := func(f *engine.Panic) { t.Error(f) }
 	view := View{Places: places.New("", []*engine.Scenario{s}, fail), Replays: replays.New(), OnPanic: fail, pictures: &knownPictures}
 	for _, c := range whole.Chapters {
@@ -50,7 +50,7 @@ func chaptersOf(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) (all 
 			answers = append(answers, walkthrough.RivalKey)
 		}
 		for _, answer := range answers {
-			all = append(all, view.newLessonChapter(whole, address.Chapter{Scenario: s, Name: c.Name, Answer: answer}))
+			all = append(all, view.newShownChapter(whole, address.Chapter{Scenario: s, Name: c.Name, Answer: answer}))
 		}
 	}
 	return all
@@ -60,10 +60,10 @@ func chaptersOf(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) (all 
 var placePattern = regexp.MustCompile(`class="(place [^"]*)" data-place="([^"]*)"|class="rows later`)
 
 // renderedPlaces returns the keys of all places in their order, with "" between sections, and of the visible ones.
-func renderedPlaces(t *testing.T, l lessonChapter) (all, visible []string) {
+func renderedPlaces(t *testing.T, l shownChapter) (all, visible []string) {
 	t.Helper()
 	var html strings.Builder
-	if err := l.renderStage(l.newStage(), "").Render(t.Context(), &html); err != nil {
+	if err := l.renderDiagram(l.newDiagram(), "").Render(t.Context(), &html); err != nil {
 		t.Fatal(err)
 	}
 	for _, m := range placePattern.FindAllStringSubmatch(html.String(), -1) {
@@ -80,7 +80,7 @@ func renderedPlaces(t *testing.T, l lessonChapter) (all, visible []string) {
 
 // checkOnePicture checks that the chapters of one setup, or the states of an arranged chapter, have the same places
 // in the same order, and that each shows what it mentions and nothing that a later part introduces.
-func checkOnePicture(t *testing.T, s *engine.Scenario, read func(*engine.Scenario) (*walkthrough.Walk, error)) {
+func checkOnePicture(t *testing.T, s *engine.Scenario, read func(*engine.Scenario) (*walkthrough.Walkthrough, error)) {
 	whole, err := read(s)
 	if err != nil {
 		t.Fatal(err)
@@ -97,12 +97,12 @@ func checkOnePicture(t *testing.T, s *engine.Scenario, read func(*engine.Scenari
 				}
 			}
 		}
-		got := l.undrawnValues(l.newStage().Scene)
+		got := l.undrawnValues(l.newDiagram().Scene)
 		want := l.undrawnValues(drawing)
 		if !slices.Equal(got, want) {
 			t.Errorf("%s leaves the values %v undrawn, want %v as in the whole diagram", l.at, got, want)
 		}
-		if l.isOpeningHarm() || l.showsVersus() {
+		if l.isOpeningFailure() || l.showsVersus() {
 			continue
 		}
 		var group any = part.At.Setup
@@ -122,7 +122,7 @@ func TestOnePicture(t *testing.T) {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			if walkthrough.Has(s) {
-				checkOnePicture(t, s, readLesson)
+				checkOnePicture(t, s, readWalkthrough)
 			}
 			if walkthrough.HasPrimer(s) {
 				checkOnePicture(t, s, walkthrough.ReadPrimer)
@@ -136,13 +136,13 @@ func TestOpeningShowsItsFailure(t *testing.T) {
 		if !walkthrough.Has(s) {
 			continue
 		}
-		whole, err := readLesson(s)
+		whole, err := readWalkthrough(s)
 		if err != nil {
 			t.Fatal(err)
 		}
 		l := chaptersOf(t, s, whole)[0]
 		var html strings.Builder
-		if err := l.renderStage(l.newStage(), "").Render(t.Context(), &html); err != nil {
+		if err := l.renderDiagram(l.newDiagram(), "").Render(t.Context(), &html); err != nil {
 			t.Fatal(err)
 		}
 		if !strings.Contains(html.String(), "harm badged") {
@@ -154,9 +154,9 @@ func TestOpeningShowsItsFailure(t *testing.T) {
 func TestChapterDrawsOnlyUsedLogSlots(t *testing.T) {
 	want := map[string]int{"hdds-16832/stranded": 5, "hdds-17579/queued": 3} // a log that is mostly used stays whole
 	got := map[string]int{}
-	eachChapter(t, func(l lessonChapter) {
+	eachChapter(t, func(l shownChapter) {
 		name := l.at.Scenario.ID + "/" + l.Name
-		for _, n := range l.newStage().Scene.Nodes {
+		for _, n := range l.newDiagram().Scene.Nodes {
 			if want[name] > 0 {
 				got[name] = max(got[name], len(n.Place("Raft log").Items))
 			}
@@ -169,14 +169,14 @@ func TestChapterDrawsOnlyUsedLogSlots(t *testing.T) {
 
 func TestChangesFlowThroughTheDoubleBuffer(t *testing.T) {
 	s := engine.Find(reports, "hdds-17458")
-	whole, err := readLesson(s)
+	whole, err := readWalkthrough(s)
 	if err != nil {
 		t.Fatal(err)
 	}
 	chapters := chaptersOf(t, s, whole)
-	flushes := chapters[slices.IndexFunc(chapters, func(l lessonChapter) bool { return l.Name == "om1-flushes" })]
+	flushes := chapters[slices.IndexFunc(chapters, func(l shownChapter) bool { return l.Name == "om1-flushes" })]
 	var got string
-	for _, p := range flushes.newStage().Scene.Node("om1").Places {
+	for _, p := range flushes.newDiagram().Scene.Node("om1").Places {
 		got += p.Title + map[bool]string{true: " → ", false: ". "}[p.Flows]
 	}
 	if want := "Table cache → Double buffer → RocksDB. DeleteBucket returns. "; got != want {

@@ -16,7 +16,7 @@ import (
 func lists(cells, key string) bool { return slices.Contains(strings.Split(cells, "."), key) }
 
 // openTrials returns the keys of the experiment's open cells: those whose results no earlier chapter has shown.
-func (l lessonChapter) openTrials() (keys []string) {
+func (l shownChapter) openTrials() (keys []string) {
 	for i := 0; l.Experiment != nil && i < len(l.Experiment.Trials); i++ {
 		if t := l.Experiment.Trials[i]; !t.IsKnown {
 			keys = append(keys, t.Key)
@@ -26,13 +26,13 @@ func (l lessonChapter) openTrials() (keys []string) {
 }
 
 // listCells returns the keys of the open cells that isWanted selects, joined by ".".
-func (l lessonChapter) listCells(isWanted func(key string) bool) string {
+func (l shownChapter) listCells(isWanted func(key string) bool) string {
 	return strings.Join(slices.DeleteFunc(l.openTrials(), func(key string) bool { return !isWanted(key) }), ".")
 }
 
 // withKnownCells returns the chapter's address with its lists of cells cleaned up. Each list keeps only open
 // cells, without duplicates and in the order of the grid.
-func (l lessonChapter) withKnownCells() address.Chapter {
+func (l shownChapter) withKnownCells() address.Chapter {
 	at := l.at
 	at.Seen = l.listCells(func(key string) bool { return lists(l.at.Seen, key) })
 	at.Tried = l.listCells(func(key string) bool { return lists(l.at.Tried, key) && !lists(l.at.Seen, key) })
@@ -46,29 +46,29 @@ func (l lessonChapter) withKnownCells() address.Chapter {
 }
 
 // isListed reports whether the address lists a cell as tried, with or without a prediction.
-func (l lessonChapter) isListed(key string) bool {
+func (l shownChapter) isListed(key string) bool {
 	return lists(l.at.Tried, key) || lists(l.at.Seen, key)
 }
 
 // isTried reports whether the reader has seen the end of a cell's run.
-func (l lessonChapter) isTried(t *walkthrough.Trial) bool {
+func (l shownChapter) isTried(t *walkthrough.Trial) bool {
 	return l.isListed(t.Key) || t == l.restingTrial()
 }
 
 // isUntouched reports whether the reader has yet to try the first cell.
-func (l lessonChapter) isUntouched() bool {
+func (l shownChapter) isUntouched() bool {
 	return l.at.Tried == "" && l.at.Seen == "" && l.shownTrial() == nil
 }
 
 // isBetweenResults reports whether a cell plays after the reader has seen a result. The introduction then stays the
 // small premise that it was beside that result.
-func (l lessonChapter) isBetweenResults() bool {
+func (l shownChapter) isBetweenResults() bool {
 	return l.Experiment != nil && l.isPlayingChoice() && (l.at.Tried != "" || l.at.Seen != "")
 }
 
 // nextPoint returns the first cell that the author wants every reader to see (IsPoint) and that this reader has
 // not tried, or nil.
-func (l lessonChapter) nextPoint() *walkthrough.Trial {
+func (l shownChapter) nextPoint() *walkthrough.Trial {
 	for i := 0; l.Experiment != nil && i < len(l.Experiment.Trials); i++ {
 		if t := &l.Experiment.Trials[i]; t.IsPoint && !l.isTried(t) {
 			return t
@@ -80,7 +80,7 @@ func (l lessonChapter) nextPoint() *walkthrough.Trial {
 // showsResultOf reports whether the grid shows how a cell ends. Once the reader has tried all cells that the
 // author wants them to see, the grid also shows the remaining results, except for a cell on which a class is still
 // voting.
-func (l lessonChapter) showsResultOf(t *walkthrough.Trial) bool {
+func (l shownChapter) showsResultOf(t *walkthrough.Trial) bool {
 	if t.IsKnown || l.isTried(t) {
 		return true
 	}
@@ -89,7 +89,7 @@ func (l lessonChapter) showsResultOf(t *walkthrough.Trial) bool {
 
 // withProgress returns the chapter's address, with the cell that has just played added to Tried, or to Seen if the
 // reader has made no prediction.
-func (l lessonChapter) withProgress() address.Chapter {
+func (l shownChapter) withProgress() address.Chapter {
 	t := l.restingTrial()
 	at := l.at
 	if t == nil || l.isListed(t.Key) {

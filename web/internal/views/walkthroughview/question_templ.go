@@ -17,7 +17,7 @@ func choiceLetter(i int) string { return string(rune('A' + i)) }
 // questionPanel renders the unanswered question, with a link for each choice.
 //
 //go:noinline
-func (l lessonChapter) questionPanel() templ.Component {
+func (l shownChapter) questionPanel() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -153,7 +153,7 @@ func (l lessonChapter) questionPanel() templ.Component {
 }
 
 // answeredQuestion renders the question that the reader has answered, if there is one.
-func (l lessonChapter) answeredQuestion() templ.Component {
+func (l shownChapter) answeredQuestion() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -192,7 +192,7 @@ func (l lessonChapter) answeredQuestion() templ.Component {
 // the keyboard focus.
 //
 //go:noinline
-func (l lessonChapter) answerResultPanel() templ.Component {
+func (l shownChapter) answerResultPanel() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -337,7 +337,7 @@ func (l lessonChapter) answerResultPanel() templ.Component {
 // to a run in which it is right.
 //
 //go:noinline
-func (l lessonChapter) explainedChoices() templ.Component {
+func (l shownChapter) explainedChoices() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -5,7 +5,7 @@ import "interleave/engine/teach/walkthrough"
 // trialRests returns the steps at which the playback of a cell pauses, so that the reader can read the caption. It
 // pauses at each key event, except in the first steps that the reader has seen in another cell. It always pauses
 // at the cause of the bug. If that gives no pause, it pauses at the last key event.
-func (l lessonChapter) trialRests(t *walkthrough.Trial) (rests []int) {
+func (l shownChapter) trialRests(t *walkthrough.Trial) (rests []int) {
 	run := t.Trace()
 	known := l.lastKnownStep(t)
 	var lastKeyEvent []int
@@ -27,7 +27,7 @@ func (l lessonChapter) trialRests(t *walkthrough.Trial) (rests []int) {
 
 // lastKnownStep returns the last step up to which t's run repeats a cell that the reader has seen. It returns 0 if
 // the reader has seen t itself, so that a replay pauses at every key event again.
-func (l lessonChapter) lastKnownStep(t *walkthrough.Trial) (known int) {
+func (l shownChapter) lastKnownStep(t *walkthrough.Trial) (known int) {
 	if t.IsKnown || l.isListed(t.Key) {
 		return 0
 	}

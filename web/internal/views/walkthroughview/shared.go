@@ -27,16 +27,16 @@ import (
 const maxPlaybackSteps = 100
 
 // isReaderNote reports whether the chapter is one of a reader's notes, which the link carries.
-func (l lessonChapter) isReaderNote() bool { return l.at.Text != "" }
+func (l shownChapter) isReaderNote() bool { return l.at.Text != "" }
 
 // isNoted reports whether a reader's note points at a place of a node.
-func (l lessonChapter) isNoted(n scene.Node, p scene.Place) bool {
+func (l shownChapter) isNoted(n scene.Node, p scene.Place) bool {
 	return slices.ContainsFunc(l.notedPlaces, func(noted notes.Place) bool { return noted.Node == n.Key && noted.Key == p.ID() })
 }
 
 // notePlayback returns the steps that play before a reader's note: from the previous note, or from
 // where the runs of the two diverge.
-func (l lessonChapter) notePlayback() playback {
+func (l shownChapter) notePlayback() playback {
 	to := l.Shown.At
 	w := playback{from: max(0, to.Step-maxPlaybackSteps), to: to.Step, isOptional: l.index == 0}
 	if l.index > 0 {
@@ -72,8 +72,8 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 	c.whole.Chapters[i].Shown = walkthrough.NewPart(stop.State, "", stop.Cells(drawn.Scene)...)
 
 	p := notePage{Page: v.Chapter(c.whole, c.at, link, short), stop: stop}
-	p.lesson.notedPlaces = stop.PlacesIn(drawn.Scene)
-	step := stepview.NewPage(steprun.New(v.Places, v.Replays, p.lesson.shownState(), v.OnPanic), "", short)
+	p.chapter.notedPlaces = stop.PlacesIn(drawn.Scene)
+	step := stepview.NewPage(steprun.New(v.Places, v.Replays, p.chapter.shownState(), v.OnPanic), "", short)
 	p.verdict = step.Headline.State()
 	p.Notices = step.Notices
 	p.Sheets = step.Sheets
@@ -99,17 +99,17 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 	return p
 }
 
-// stageLegend returns the legend of the marks on the stage.
-func (p notePage) stageLegend() templ.Component {
-	if p.lesson.at.Scenario.FromFile() {
+// diagramLegend returns the legend of the marks on the stage.
+func (p notePage) diagramLegend() templ.Component {
+	if p.chapter.at.Scenario.FromFile() {
 		return diagram.TreeLegend(false)
 	}
-	return p.stage.UsedLegend(p.lesson.stageOptions(p.stage, ""))
+	return p.diagram.UsedLegend(p.chapter.diagramOptions(p.diagram, ""))
 }
 
 // returnAddress returns the chapter to which a step page leads back. It is empty for a reader's
 // note: links have no room for notes, so static/js/teach/walks.js remembers that address.
-func (l lessonChapter) returnAddress() address.Chapter {
+func (l shownChapter) returnAddress() address.Chapter {
 	if l.isReaderNote() {
 		return address.Chapter{}
 	}

@@ -13,7 +13,7 @@ import templruntime "github.com/a-h/templ/runtime"
 // is folded, except in a handout.
 //
 //go:noinline
-func (l lessonChapter) takeaway() templ.Component {
+func (l shownChapter) takeaway() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -141,7 +141,7 @@ func (l lessonChapter) takeaway() templ.Component {
 }
 
 // takeawayQuestion renders the question about another system, if the chapter has one.
-func (l lessonChapter) takeawayQuestion() templ.Component {
+func (l shownChapter) takeawayQuestion() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

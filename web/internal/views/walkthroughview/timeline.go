@@ -13,8 +13,8 @@ import (
 // timelines returns the timeline of the chapter's run so far, or the timelines of both orders once the reader has
 // seen one of them. The opening failure and the good run have no timeline, since it would name what later chapters
 // explain. A chapter with two stages has no room for a timeline.
-func (l lessonChapter) timelines() []timeline.Drawing {
-	if l.Overview || l.isOpeningHarm() || l.isGoodRun() || l.showsVersus() {
+func (l shownChapter) timelines() []timeline.Drawing {
+	if l.Overview || l.isOpeningFailure() || l.isGoodRun() || l.showsVersus() {
 		return nil
 	}
 	if l.Move.Rival() != nil && !l.hasOpenQuestion() {
@@ -39,12 +39,12 @@ func hasEventBy(d timeline.Drawing, step int) bool {
 
 // timelineOf draws the run of a part up to its step. ok is false if the run has no forecast, or the
 // chapter looks at one node alone.
-func (l lessonChapter) timelineOf(p walkthrough.Part) (d timeline.Drawing, ok bool) {
+func (l shownChapter) timelineOf(p walkthrough.Part) (d timeline.Drawing, ok bool) {
 	f := analysis.Analyze(l.Replays.Known(), p.At).Extended
 	if f == nil {
 		return d, false
 	}
-	run := timeline.OfForecast(f)
+	run := timeline.OfExtendedRun(f)
 	drawn := len(p.At.Scenario.Components)
 	for _, c := range p.At.Scenario.Components {
 		if p.OmitsNode(scene.Node{Key: c.Key}) {
@@ -62,7 +62,7 @@ func (l lessonChapter) timelineOf(p walkthrough.Part) (d timeline.Drawing, ok bo
 }
 
 // hasNamedWindow reports whether the lesson has spoken of the race window by now.
-func (l lessonChapter) hasNamedWindow() bool {
+func (l shownChapter) hasNamedWindow() bool {
 	texts := []string{l.Before.Text, l.shownPart().Text}
 	for _, c := range l.version.Chapters[:l.index] {
 		texts = append(texts, c.Before.Text, c.Shown.Text)
@@ -72,7 +72,7 @@ func (l lessonChapter) hasNamedWindow() bool {
 
 // orderTimelines draws the two orders in the sequence of their buttons. They keep only the lanes that
 // have a key event after the reader's choice.
-func (l lessonChapter) orderTimelines() []timeline.Drawing {
+func (l shownChapter) orderTimelines() []timeline.Drawing {
 	rival := l.Move.Rival()
 	failing, ok := l.timelineOf(l.Shown)
 	other, hasOther := l.timelineOf(rival.Part)

@@ -23,7 +23,7 @@ func TestTimelines(t *testing.T) {
 		}
 		return all
 	}
-	eachChapter(t, func(l lessonChapter) {
+	eachChapter(t, func(l shownChapter) {
 		for _, d := range l.timelines() {
 			if l.index == 0 || d.Conceals != l.Asks() || d.Last != l.First().At.Step {
 				t.Errorf("%s has a timeline up to step %d, concealed: %v; want step %d, concealed: %v, and none in the first chapter",
@@ -51,7 +51,7 @@ func TestTimelines(t *testing.T) {
 				t.Errorf("%s does not tell two orders apart", l.at)
 			}
 		}
-		l.at.Way = true
+		l.at.HasStep = true
 		l.at.Step = l.Before.At.Step
 		if all := l.timelines(); len(all) != 1 || !all[0].Conceals {
 			t.Errorf("%s gives the result away while it plays", l.at)
@@ -60,7 +60,7 @@ func TestTimelines(t *testing.T) {
 }
 
 func TestNoTimelineIsEmpty(t *testing.T) {
-	eachChapter(t, func(l lessonChapter) {
+	eachChapter(t, func(l shownChapter) {
 		for _, d := range l.timelines() {
 			if !slices.ContainsFunc(d.Tracks[0].Run.Events, func(e timeline.Event) bool { return e.Step <= d.Last }) {
 				t.Errorf("%s has a timeline without events", l.at)

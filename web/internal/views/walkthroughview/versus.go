@@ -12,13 +12,13 @@ import (
 )
 
 // showsVersus reports whether the page draws two runs, one above the other.
-func (l lessonChapter) showsVersus() bool { return l.Versus != nil && (!l.Waits() || l.isTurnDone()) }
+func (l shownChapter) showsVersus() bool { return l.Versus != nil && (!l.Waits() || l.isTurnDone()) }
 
-// newOtherStage draws the lower run. During playback it is at the same step as the upper one.
-func (l lessonChapter) newOtherStage() *diagram.Stage {
+// newOtherDiagram draws the lower run. During playback it is at the same step as the upper one.
+func (l shownChapter) newOtherDiagram() *diagram.Diagram {
 	at := l.Versus.Other.At
 	since := at.Step
-	if l.at.Way && l.at.Step <= at.Step {
+	if l.at.HasStep && l.at.Step <= at.Step {
 		at = at.At(l.at.Step)
 		since = max(l.playbackRange().from, l.at.Step-1)
 	}
@@ -28,7 +28,7 @@ func (l lessonChapter) newOtherStage() *diagram.Stage {
 }
 
 // onlyComparedPlaces returns the scene with the nodes and places whose cells the chapter shows in the end.
-func (l lessonChapter) onlyComparedPlaces(drawing scene.Scene) scene.Scene {
+func (l shownChapter) onlyComparedPlaces(drawing scene.Scene) scene.Scene {
 	told, _ := l.Shown.Told()
 	isTold := func(key string) bool { return slices.Contains(told, key) }
 	nodes := map[string]bool{}
@@ -47,8 +47,8 @@ func (l lessonChapter) onlyComparedPlaces(drawing scene.Scene) scene.Scene {
 
 // versusOptions returns the options for one of the two stages. Its label names the version, so it has no switches.
 // upper is the stage of the chapter's own run.
-func (l lessonChapter) versusOptions(st, upper *diagram.Stage, id, label string) diagram.Options {
-	o := l.stageOptions(st, id)
+func (l shownChapter) versusOptions(st, upper *diagram.Diagram, id, label string) diagram.Options {
+	o := l.diagramOptions(st, id)
 	o.Label = label
 	o.Head = nil
 	o.Foot = nil
@@ -60,13 +60,13 @@ func (l lessonChapter) versusOptions(st, upper *diagram.Stage, id, label string)
 
 // showsCure reports whether the lower run may have the green cell. That is so at the end of a summary whose upper run
 // fails unpatched, and whose lower run has the patch on some node and does not fail.
-func (l lessonChapter) showsCure() bool {
-	if !l.Summary || l.at.Way {
+func (l shownChapter) showsCure() bool {
+	if !l.Summary || l.at.HasStep {
 		return false
 	}
 	upper := l.Shown.At
 	lower := l.Versus.Other.At
-	unpatched, ok := compare.WithRole(upper.Setup, engine.SetupShipped)
+	unpatched, ok := compare.WithRole(upper.Setup, engine.SetupUnpatched)
 	if !ok || upper.Setup != unpatched || !hasPatchedNode(lower.Setup) {
 		return false
 	}
@@ -76,7 +76,7 @@ func (l lessonChapter) showsCure() bool {
 // hasPatchedNode reports whether some component of a setup runs the report's patch.
 func hasPatchedNode(setup engine.Setup) bool {
 	patched, ok := compare.WithRole(setup, engine.SetupPatched)
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	return ok && slices.ContainsFunc(setup.Scenario().Switches, func(sw engine.Switch) bool {
 		version := setup.Get(sw.Key)
 		return sw.Version && version == patched.Get(sw.Key) && version != unpatched.Get(sw.Key)
@@ -84,6 +84,6 @@ func hasPatchedNode(setup engine.Setup) bool {
 }
 
 // failsWhenLeftAlone reports whether a run fails in its own steps or in its tail.
-func (l lessonChapter) failsWhenLeftAlone(at address.Address) bool {
+func (l shownChapter) failsWhenLeftAlone(at address.Address) bool {
 	return analysis.Analyze(l.Replays.Known(), at).Extended.Marks.Failure >= 0
 }

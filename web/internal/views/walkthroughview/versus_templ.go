@@ -15,9 +15,9 @@ import (
 	"interleave/engine/render/diagram"
 )
 
-// versusStages renders the chapter's own stage above that of the other run, each under its label.
+// versusDiagrams renders the chapter's own stage above that of the other run, each under its label.
 // A div would be morphed into the next chapter's stage, and Chromium would keep its stale container queries.
-func (l lessonChapter) versusStages(own *diagram.Stage, id string) templ.Component {
+func (l shownChapter) versusDiagrams(own *diagram.Diagram, id string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -38,7 +38,7 @@ func (l lessonChapter) versusStages(own *diagram.Stage, id string) templ.Compone
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		for i, st := range []*diagram.Stage{own, l.newOtherStage()} {
+		for i, st := range []*diagram.Diagram{own, l.newOtherDiagram()} {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<p class=\"run-label\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

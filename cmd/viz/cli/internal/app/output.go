@@ -111,13 +111,13 @@ func NewLogger(cmd *cobra.Command, level slog.Level) *slog.Logger {
 // VerdictSignAndWord returns a symbol with a trailing space, and a word, for a property's result o. An example
 // is "✓ " and "holds". A violated property that the setup does not require (unpromised) gives "○ " and
 // "not required".
-func VerdictSignAndWord(o engine.Outcome, unpromised bool) (sign, word string) {
+func VerdictSignAndWord(o engine.Outcome, optional bool) (sign, word string) {
 	switch {
-	case o == engine.Broken && unpromised:
+	case o == engine.Broken && optional:
 		return "○ ", "not required"
 	case o == engine.Broken:
 		return "✕ ", o.Word()
-	case o == engine.Reached && unpromised: // such as the dead end of a graph
+	case o == engine.Reached && optional: // such as the dead end of a graph
 		return "· ", o.Word()
 	case o == engine.Holds, o == engine.Reached:
 		return "✓ ", o.Word()

@@ -34,11 +34,11 @@ type Program struct {
 
 // cli.Main returns one of these exit codes.
 const (
-	ExitOK      = 0
-	ExitBroken  = 1 // the command found a problem, such as a broken rule or a damaged store
-	ExitUsage   = 2 // wrong use, an unknown name, or any other error
-	ExitUnknown = 3 // the command ended without an answer, and found no problem
-	ExitPanic   = 4 // a model panicked, or failed to load
+	ExitOK       = 0
+	ExitViolated = 1 // the command found a problem, such as a broken rule or a damaged store
+	ExitUsage    = 2 // wrong use, an unknown name, or any other error
+	ExitUnknown  = 3 // the command ended without an answer, and found no problem
+	ExitPanic    = 4 // a model panicked, or failed to load
 )
 
 // ExitError carries the exit code of a command that has already printed its result. cli.Main prints no
@@ -51,7 +51,7 @@ func (e ExitError) Error() string { return fmt.Sprintf("exit code %d", int(e)) }
 func ExitErrorFor(failed, unknown bool) error {
 	switch {
 	case failed:
-		return ExitError(ExitBroken)
+		return ExitError(ExitViolated)
 	case unknown:
 		return ExitError(ExitUnknown)
 	}

@@ -122,6 +122,6 @@ func (r claimResult) Text() string {
 	if c.Why != "" {
 		out.WriteLine("    without a search: ", c.Why)
 	}
-	out.WriteLine("    otherwise, ", with(c.Counter), ": ", r.Counter.Got, "\n")
+	out.WriteLine("    otherwise, ", with(c.Control), ": ", r.Control.Got, "\n")
 	return out.String()
 }

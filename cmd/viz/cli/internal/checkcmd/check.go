@@ -226,7 +226,7 @@ func (c checkResult) graphViolationStatus() (status string, ok bool) {
 		return run.Summary(), true
 	}
 	a, _ := c.result.Answer(s.Finding.Property)
-	return fmt.Sprintf("%s: %s", analysis.Violated, s.Finding.Rule), a.Verdict == engine.Reached
+	return fmt.Sprintf("%s: %s", analysis.Violated, s.Finding.Title), a.Verdict == engine.Reached
 }
 
 // judge returns the verdict on an answer, as the Check page has it.

@@ -17,15 +17,15 @@ import (
 // checkAll searches each setup that --all selects, and prints its row of the result table as soon as
 // the search ends.
 func checkAll(p *app.Program, cmd *cobra.Command, o checkOptions, s *engine.Scenario) error {
-	var rules []string
+	var properties []string
 	for _, v := range s.Rules() {
-		rules = append(rules, v.Property)
+		properties = append(properties, v.Property)
 	}
 	width := len("setup")
 	for _, n := range s.Setups {
 		width = max(width, len(n.Name))
 	}
-	p.PrintText(fmt.Sprintf("%-*s  %11s  %s\n", width, "setup", "states", strings.Join(rules, "  ")))
+	p.PrintText(fmt.Sprintf("%-*s  %11s  %s\n", width, "setup", "states", strings.Join(properties, "  ")))
 	searched := 0
 	failed := 0
 	unknown := 0
@@ -38,7 +38,7 @@ func checkAll(p *app.Program, cmd *cobra.Command, o checkOptions, s *engine.Scen
 		if p.JSON {
 			p.Print(c.JSON(), "")
 		}
-		p.PrintText(fmt.Sprintf("%-*s  %s\n", width, name, c.tableRow(rules)))
+		p.PrintText(fmt.Sprintf("%-*s  %s\n", width, name, c.tableRow(properties)))
 		warnings.add(name, c)
 		searched++
 		switch {
@@ -100,21 +100,21 @@ func searchOrReuse(p *app.Program, cmd *cobra.Command, o checkOptions, at addres
 
 // tableRow formats the result for the table of --all: the number of states, and a cell for each given
 // rule, such as "✓", or "✕ 7" for a rule that breaks after 7 events.
-func (c checkResult) tableRow(rules []string) string {
+func (c checkResult) tableRow(properties []string) string {
 	states := explore.Number(c.result.States)
 	if !c.result.Complete {
 		states = "> " + states
 	}
 	row := fmt.Sprintf("%11s", states)
-	for _, rule := range rules {
+	for _, property := range properties {
 		cell := "·"
-		if a, ok := c.result.Answer(rule); ok {
+		if a, ok := c.result.Answer(property); ok {
 			cell = c.judge(a).Sign
 			if a.Found() {
 				cell += fmt.Sprint(" ", len(a.Schedule))
 			}
 		}
-		row += fmt.Sprintf("  %-*s", len(rule), cell)
+		row += fmt.Sprintf("  %-*s", len(property), cell)
 	}
 	return strings.TrimRight(row, " ")
 }

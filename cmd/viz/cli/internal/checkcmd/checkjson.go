@@ -21,7 +21,7 @@ type CheckJSON struct {
 	Transitions int             `json:"transitions" says:"number of transitions between those states"`
 	Depth       int             `json:"depth" says:"depth of the search, or length of the longest random run, in events"`
 	Ended       explore.Ending  `json:"ended" says:"exhausted, bound, cancelled or failed"`
-	Bound       *explore.Bound  `json:"bound" says:"the limit that was reached: states, depth, time, memory or runs; null for none"`
+	Limit       *explore.Limit  `json:"bound" says:"the limit that was reached: states, depth, time, memory or runs; null for none"`
 	Failure     string          `json:"failure,omitempty" says:"the error in the model, and the events that led to it; absent if there was none"`
 	Warnings    []string        `json:"warnings,omitempty" says:"one sentence for each skipped or missing part of a file, or each problem in a draft"`
 	Properties  []answerJSON    `json:"properties"`
@@ -56,7 +56,7 @@ type answerJSON struct {
 	Schedule []string       `json:"schedule" says:"event codes of the counterexample or example, from the initial state"`
 	Loop     *int           `json:"loop" says:"the step to which the last one loops back; null if there is no loop"`
 	Link     *string        `json:"link" says:"path and query of the page; null when there is none"`
-	Promised bool           `json:"promised" says:"false if the property is not required in this setup, so that violating it is not a failure"`
+	Required bool           `json:"promised" says:"false if the property is not required in this setup, so that violating it is not a failure"`
 	Runs     *int           `json:"runs,omitempty" says:"number of random runs that violate or reach it; absent without --simulate"`
 }
 
@@ -66,8 +66,8 @@ func (c checkResult) JSON() any {
 		Scenario: c.at.Scenario.ID, Setup: c.at.Setup.All(), Name: runjson.NameOf(c.at.Setup),
 		States: r.States, Transitions: r.Transitions, Depth: r.Depth, Ended: r.Ended, Properties: []answerJSON{}, Warnings: c.warnings(),
 	}
-	if r.Bound != explore.NoBound {
-		j.Bound = &r.Bound
+	if r.Limit != explore.NoLimit {
+		j.Limit = &r.Limit
 	}
 	if r.Panic != nil {
 		j.Failure = r.Panic.Error()
@@ -101,7 +101,7 @@ func (c checkResult) addKnownResults(j *CheckJSON) {
 }
 
 func (c checkResult) answerJSON(a explore.Answer) answerJSON {
-	j := answerJSON{Name: a.Name, Kind: a.Kind, Verdict: a.Verdict, Promised: !a.Unpromised, Reason: a.Reason, Schedule: []string{}}
+	j := answerJSON{Name: a.Name, Kind: a.Kind, Verdict: a.Verdict, Required: !a.Optional, Reason: a.Reason, Schedule: []string{}}
 	if a.Verdict == engine.Unknown || a.Verdict == engine.NotReached || a.Finish != engine.NoFinish || a.Inapplicable != "" {
 		j.Reason = c.result.Sentence(a)
 	}

@@ -41,7 +41,7 @@ func earlierFailures(setup engine.Setup) (rows []earlierFailure) {
 	_ = engine.Contain(func() {
 		for _, f := range checktable.New(setup.Scenario()).OtherFailures(setup, results.FindInTable) {
 			if other := f.Run.Setup; !slices.ContainsFunc(declared, func(d fix.Failure) bool { return d.Setup == other }) {
-				rows = append(rows, earlierFailure{setupFlag(other), f.Rule, fix.Settings(other, setup)})
+				rows = append(rows, earlierFailure{setupFlag(other), f.Property, fix.Settings(other, setup)})
 			}
 		}
 	})
@@ -58,7 +58,7 @@ func setupFlag(setup engine.Setup) string {
 
 // hasPatchedNode reports whether some component of a setup runs the patch.
 func hasPatchedNode(setup engine.Setup) bool {
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	patched, hasPatch := compare.WithRole(setup, engine.SetupPatched)
 	return hasPatch && slices.ContainsFunc(patched.Against(unpatched), func(a engine.Assignment) bool { return setup.Is(a.Key, a.Choice) })
 }

@@ -166,7 +166,7 @@ func (c checkResult) verdictPhrase(a explore.Answer) string {
 		return "is never met again"
 	case a.Kind == engine.KindEventually:
 		return "is never met"
-	case a.Unpromised:
+	case a.Optional:
 		return "does not hold, but is not required in this setup"
 	}
 	return "is violated"
@@ -220,9 +220,9 @@ func (c checkResult) writeSteps(out *app.TextBuilder, a explore.Answer, decided 
 		}
 		out.WriteLine(indent, "nothing more has to happen; only these events can: ", strings.Join(codes, ", "))
 	}
-	for i, rule := range decided {
-		if rule.Reason != "" && !slices.ContainsFunc(decided[:i], func(o explore.Answer) bool { return o.Reason == rule.Reason }) {
-			out.WriteLine(indent, c.judge(rule).Sign, " ", rule.Reason)
+	for i, property := range decided {
+		if property.Reason != "" && !slices.ContainsFunc(decided[:i], func(o explore.Answer) bool { return o.Reason == property.Reason }) {
+			out.WriteLine(indent, c.judge(property).Sign, " ", property.Reason)
 		}
 	}
 }

@@ -11,9 +11,9 @@ import (
 	"interleave/engine/explore"
 )
 
-// announceBrokenAfter is how long a search must run before a broken rule is announced on a line of
+// announceViolatedAfter is how long a search must run before a broken rule is announced on a line of
 // its own. A shorter search prints its result soon enough.
-const announceBrokenAfter = 3 * time.Second
+const announceViolatedAfter = 3 * time.Second
 
 // These are terminal escape sequences. Wrapping is turned off because a wrapped line cannot be erased.
 const (
@@ -47,16 +47,16 @@ func (p *progressPrinter) print(progress explore.Progress) {
 		work = "simulation"
 	}
 	var unannounced []string
-	for rule := range strings.SplitSeq(progress.Broken, ", ") {
-		if rule == "" || p.announced[rule] {
+	for property := range strings.SplitSeq(progress.Violated, ", ") {
+		if property == "" || p.announced[property] {
 			continue
 		}
-		if progress.Elapsed < announceBrokenAfter {
-			unannounced = append(unannounced, "✕ "+rule+" · ")
+		if progress.Elapsed < announceViolatedAfter {
+			unannounced = append(unannounced, "✕ "+property+" · ")
 			continue
 		}
-		p.announced[rule] = true
-		fmt.Fprintf(p.out, "%s: ✕ %s is violated. The %s goes on, and Ctrl-C prints what it has found.\n", p.setup, rule, work)
+		p.announced[property] = true
+		fmt.Fprintf(p.out, "%s: ✕ %s is violated. The %s goes on, and Ctrl-C prints what it has found.\n", p.setup, property, work)
 	}
 	if p.terminal {
 		fmt.Fprint(p.out, wrapOff, p.setup, ": ", strings.Join(unannounced, ""), formatProgress(progress), wrapOn)

@@ -13,14 +13,14 @@ import (
 func TestProgressNamesViolatedProperties(t *testing.T) {
 	var out strings.Builder
 	p := &progressPrinter{out: &out, terminal: true, setup: "shipped", announced: map[string]bool{}}
-	p.print(explore.Progress{Depth: 6, States: 2000, Left: -1, Bytes: 3 << 20, Elapsed: time.Second, Broken: "agreement"})
+	p.print(explore.Progress{Depth: 6, States: 2000, Left: -1, Bytes: 3 << 20, Elapsed: time.Second, Violated: "agreement"})
 	if want := "shipped: ✕ agreement · depth 6 · 2,000 states · 3 MiB · "; !strings.Contains(out.String(), want) {
 		t.Errorf("the terminal shows %q, want %q", &out, want)
 	}
 	out.Reset()
 	p.terminal = false
-	for _, broken := range []string{"agreement", "agreement", "no-crash, agreement"} {
-		p.print(explore.Progress{Elapsed: announceBrokenAfter, Broken: broken})
+	for _, violated := range []string{"agreement", "agreement", "no-crash, agreement"} {
+		p.print(explore.Progress{Elapsed: announceViolatedAfter, Violated: violated})
 	}
 	announced := regexp.MustCompile(`(?m)^shipped: ✕ (\S+) .*\n`).ReplaceAllString(out.String(), "$1;")
 	if want := "agreement;no-crash;"; announced != want {

@@ -21,7 +21,7 @@ type MatchJSON struct {
 	Verdict    match.Verdict      `json:"verdict" says:"fits (even if lines were set aside), none (no line is recognized, or no run explains a line that shows the failure), or unknown"`
 	Setups     int                `json:"setups" says:"number of setups searched"`
 	States     int                `json:"states" says:"number of model states visited"`
-	Bound      *match.Bound       `json:"bound" says:"the limit that stopped a search: time, states or places; null for none"`
+	Limit      *match.Limit       `json:"bound" says:"the limit that stopped a search: time, states or places; null for none"`
 	Logs       []match.Counts     `json:"logs"`
 	Nodes      []match.Node       `json:"nodes"`
 	LeftOut    []match.LeftOut    `json:"leftOut"`
@@ -57,10 +57,10 @@ type matchLineJSON struct {
 }
 
 type matchVerdictJSON struct {
-	Name   string      `json:"name" says:"name of an invariant"`
-	Broken match.Share `json:"broken" says:"how many matching runs violate it, up to the last line that they explain: all, some or none"`
-	Link   *string     `json:"link" says:"link to a matching run with the opposite result for this invariant; null if there is none"`
-	Tells  *string     `json:"tells" says:"a log line that tells the two runs apart; null if there is none"`
+	Name     string      `json:"name" says:"name of an invariant"`
+	Violated match.Share `json:"broken" says:"how many matching runs violate it, up to the last line that they explain: all, some or none"`
+	Link     *string     `json:"link" says:"link to a matching run with the opposite result for this invariant; null if there is none"`
+	Tells    *string     `json:"tells" says:"a log line that tells the two runs apart; null if there is none"`
 }
 
 type matchDangerJSON struct {
@@ -113,8 +113,8 @@ func (m matchResult) JSON() any {
 	for _, s := range d.Lines {
 		j.Evidence = append(j.Evidence, matchQuoteJSON{s.Component, s.File, s.Number, 1, s.Text})
 	}
-	if r.Bound != match.NoBound {
-		j.Bound = &r.Bound
+	if r.Limit != match.NoLimit {
+		j.Limit = &r.Limit
 	}
 	if r.Fit != nil {
 		m.addMatchingRun(&j, *r.Fit)
@@ -157,8 +157,8 @@ func (m matchResult) addMatchingRun(j *MatchJSON, f match.Fit) {
 		j.SetAside = append(j.SetAside, matchQuoteJSON{l.Component, l.Entry.File, l.Entry.Line, l.Times, l.Entry.Text})
 	}
 	for _, p := range f.Properties {
-		v := matchVerdictJSON{Name: p.Name, Broken: p.Broken}
-		if p.Broken == match.Some {
+		v := matchVerdictJSON{Name: p.Name, Violated: p.Violated}
+		if p.Violated == match.Some {
 			v.Link = linkTo(p.Other)
 			if p.Tell != nil {
 				line := p.Tell.String()

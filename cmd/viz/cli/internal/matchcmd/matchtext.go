@@ -112,12 +112,12 @@ func (m matchResult) writeMatchingRun(out *app.TextBuilder, f match.Fit) {
 		out.WriteTable(rows)
 	}
 	out.WriteLine("\n", f.Sentence())
-	for _, p := range f.Broken() {
+	for _, p := range f.Violated() {
 		other := ""
-		if p.Broken == match.Some {
+		if p.Violated == match.Some {
 			other = ": compare " + m.link(p.Other) + "\n    " + p.Tells()
 		}
-		out.WriteLine(map[match.Share]string{match.All: "✕ ", match.Some: "? "}[p.Broken], p.Sentence(), other)
+		out.WriteLine(map[match.Share]string{match.All: "✕ ", match.Some: "? "}[p.Violated], p.Sentence(), other)
 	}
 	out.WriteLine("\n", m.ahead.Sentence(), map[bool]string{true: "."}[m.ahead.Dangers == nil])
 	for _, d := range m.ahead.Dangers {

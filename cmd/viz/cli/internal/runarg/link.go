@@ -119,7 +119,7 @@ func parseNotesLink(p *app.Program, l address.Pasted) (at address.Address, share
 			continue
 		}
 		at = stop.State
-		if c.Way && c.Step < at.Step {
+		if c.HasStep && c.Step < at.Step {
 			at = at.At(c.Step)
 		}
 		if stop.Problem != "" {
@@ -153,7 +153,7 @@ func parseChapterLink(p *app.Program, l address.Pasted) (at address.Address, err
 		return at, fmt.Errorf("the walkthrough of %s has no chapter %s: viz list %s prints them", id, engine.Quote(c.Name), id)
 	}
 	first := whole.Chapters[i].First()
-	isStale := c.Digest != "" && c.Answer == "" && !c.Way && c.Digest != first.Trace().View(first.At.Step).Digest()
+	isStale := c.Digest != "" && c.Answer == "" && !c.HasStep && c.Digest != first.Trace().View(first.At.Step).Digest()
 	at = first.At
 	if !exact || isStale || whole.Chapters[i].Replaces(c) {
 		at.Notes = []string{"The lesson has changed since this link was made."}

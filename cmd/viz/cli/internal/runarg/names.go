@@ -77,8 +77,8 @@ func resolveChoiceKey(s *engine.Scenario, sw engine.Switch, name string) string 
 	if slices.ContainsFunc(sw.Choices, func(o engine.Option) bool { return o.Key == name }) {
 		return name
 	}
-	isPatchedOrShipped := name == string(engine.SetupPatched) || name == string(engine.SetupShipped)
-	if named, ok := s.Named(name); ok && sw.Version && isPatchedOrShipped {
+	isPatchedOrUnpatched := name == string(engine.SetupPatched) || name == string(engine.SetupUnpatched)
+	if named, ok := s.Named(name); ok && sw.Version && isPatchedOrUnpatched {
 		if sw.Absent == nil || sw.Absent(named) == "" {
 			return named.Get(sw.Key)
 		}

@@ -169,7 +169,7 @@ func (d *devServer) loadScenarios() ([]*engine.Scenario, error) {
 			changed.Answer = string(answer)
 		}
 		changed.Stories = os.DirFS(filepath.Join(dir, "stories"))
-		changed.Ledger = string(claims)
+		changed.ClaimsText = string(claims)
 		changed.Claims = nil
 		ready, err := changed.Ready()
 		if err != nil {

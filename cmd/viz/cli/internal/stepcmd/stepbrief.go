@@ -10,9 +10,9 @@ import (
 
 // story returns the run as its page tells it, and the link to that page.
 func (r stepResult) story() string {
-	f := r.account.Extended
+	f := r.result.Extended
 	s := r.at.Scenario
-	told := commentary.New(r.first).WithTimeline(timeline.OfForecast(f))
+	told := commentary.New(r.first).WithTimeline(timeline.OfExtendedRun(f))
 	if !told.IsOwn && told.Step == f.Own && f.Marks.Failure < 0 {
 		// Go to the end of the run. A terminal has no Next button, and a patch shows its effect only in the
 		// events that follow the run's own steps.

@@ -16,9 +16,9 @@ import (
 	"interleave/web/internal/views/stepview/question"
 )
 
-// Diagram is the drawing of one run, or of two side by side.
-type Diagram struct {
-	sides  []stageSide
+// Board is the drawing of one run, or of two side by side.
+type Board struct {
+	sides  []diagramSide
 	legend templ.Component
 
 	// Only for two runs:
@@ -27,8 +27,8 @@ type Diagram struct {
 	hasDifference bool // a cell is marked, so the equal cells are pale
 }
 
-// stageSide is the drawing of one run. In a comparison it also has a title.
-type stageSide struct {
+// diagramSide is the drawing of one run. In a comparison it also has a title.
+type diagramSide struct {
 	drawing templ.Component
 	signs   diagram.Signs
 	caption controls.Button // leads to this run alone
@@ -39,7 +39,7 @@ type stageSide struct {
 }
 
 // nameClass returns the CSS class that gives a long name, as of mixed versions, smaller type.
-func (s stageSide) nameClass() string {
+func (s diagramSide) nameClass() string {
 	const longestInLargeType = 22
 	if len(s.caption.Label) > longestInLargeType {
 		return "long-name"
@@ -54,14 +54,14 @@ type runOutcome struct {
 	tone     fix.Tone
 }
 
-// singleStage returns the stage of a run that is shown alone.
-func singleStage(drawing, legend templ.Component) Diagram {
-	return Diagram{sides: []stageSide{{drawing: drawing}}, legend: legend}
+// singleDiagram returns the stage of a run that is shown alone.
+func singleDiagram(drawing, legend templ.Component) Board {
+	return Board{sides: []diagramSide{{drawing: drawing}}, legend: legend}
 }
 
-// stageCopyAndOptions returns a copy of the stage that the caller may change, and render options
+// diagramCopyAndOptions returns a copy of the stage that the caller may change, and render options
 // that add the version controls to its nodes.
-func stageCopyAndOptions(r *steprun.Run) (diagram.Stage, diagram.Options) {
+func diagramCopyAndOptions(r *steprun.Run) (diagram.Diagram, diagram.Options) {
 	o := diagram.Options{ID: strings.ReplaceAll(r.FormCommandPrefix(), ".", "-")}
 	o.Head = func(n scene.Node) templ.Component { return nodeControls(newVersionControls(r, n.Key), nil) }
 	o.Attrs = func(item scene.Item) templ.Attributes { return itemConditionAttributes(r, item) }
@@ -77,7 +77,7 @@ func stageCopyAndOptions(r *steprun.Run) (diagram.Stage, diagram.Options) {
 			return r.IsSpoiler(cell)
 		}
 	}
-	return *r.Stage(), o
+	return *r.Diagram(), o
 }
 
 // itemConditionAttributes returns the attributes that let a reader add the value of an item to a
@@ -134,21 +134,21 @@ func shelfTitles(drawing scene.Scene) (titles []string) {
 }
 
 // renderWithLegend renders the diagram of one run of a model.
-func renderWithLegend(r *steprun.Run, at steprun.Position, next []Event, drawn *diagram.Stage, o diagram.Options) Diagram {
+func renderWithLegend(r *steprun.Run, at steprun.Position, next []Event, drawn *diagram.Diagram, o diagram.Options) Board {
 	legend := newLegend([]*steprun.Run{r}, at, next, drawn.UsedSigns(o))
-	return singleStage(drawn.Render(o), templ.Join(legend, shelfLegend(shelfTitles(drawn.Scene))))
+	return singleDiagram(drawn.Render(o), templ.Join(legend, shelfLegend(shelfTitles(drawn.Scene))))
 }
 
 // OfModel draws one run of a model.
-func OfModel(r *steprun.Run, at steprun.Position, next []Event) Diagram {
-	drawn, o := stageCopyAndOptions(r)
+func OfModel(r *steprun.Run, at steprun.Position, next []Event) Board {
+	drawn, o := diagramCopyAndOptions(r)
 	addEventButtons(r, next, &drawn, &o)
 	return renderWithLegend(r, at, next, &drawn, o)
 }
 
 // OfChallenge draws the run of a player, who chooses either events or versions.
-func OfChallenge(r *steprun.Run, at steprun.Position, next []Event) Diagram {
-	drawn, o := stageCopyAndOptions(r)
+func OfChallenge(r *steprun.Run, at steprun.Position, next []Event) Board {
+	drawn, o := diagramCopyAndOptions(r)
 	if !r.Challenge().Mends() {
 		o.Head = nil
 		addEventButtons(r, next, &drawn, &o)
@@ -161,15 +161,15 @@ func OfChallenge(r *steprun.Run, at steprun.Position, next []Event) Diagram {
 }
 
 // OfFile draws one run of an opened file.
-func OfFile(r *steprun.Run, next []Event, filter VariableFilter) Diagram {
-	drawn, o := stageCopyAndOptions(r)
+func OfFile(r *steprun.Run, next []Event, filter VariableFilter) Board {
+	drawn, o := diagramCopyAndOptions(r)
 	o.OmitsEdits = true
 	o.Since = func(n int) templ.Component { return lastChangeLink(r.Addr().Step, n) }
 	if r.Addr().Scenario.Origin == engine.OriginGraph {
 		addEventButtons(r, next, &drawn, &o)
 	}
 	o.Tools = filter(r, &drawn)
-	return singleStage(drawn.Render(o), diagram.TreeLegend(true))
+	return singleDiagram(drawn.Render(o), diagram.TreeLegend(true))
 }
 
 // isPatched reports whether a component runs another version than in the task to cause the bug.
@@ -190,4 +190,4 @@ func lastChangeClass(n int) string {
 }
 
 // Legend explains the signs that the page uses.
-func (s Diagram) Legend() templ.Component { return s.legend }
+func (s Board) Legend() templ.Component { return s.legend }

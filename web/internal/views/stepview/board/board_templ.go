@@ -18,7 +18,7 @@ import (
 // View renders the diagram of one run, or those of two runs under their titles.
 //
 //go:noinline
-func View(s Diagram) templ.Component {
+func View(s Board) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -122,7 +122,7 @@ func View(s Diagram) templ.Component {
 }
 
 // runTitle renders the name of one of two runs, how the whole run ends, and what is true at the step shown.
-func runTitle(side stageSide) templ.Component {
+func runTitle(side diagramSide) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -13,14 +13,14 @@ var labelsByUrgency = []analysis.Label{analysis.CausesFailure, analysis.MakesFai
 type labelStyle struct{ class, sign, text, means string }
 
 var (
-	harmLabel       = labelStyle{"harms", "✕", "causes failure", "the failure happens with this event"}
-	towardsLabel    = labelStyle{"towards", "▲", "leads to failure", "it makes the failure inevitable"}
-	rulesOutLabel   = labelStyle{"prevents", "✓", "avoids failure", "no interleaving fails after it"}
-	breaksRuleLabel = labelStyle{"harms", "✕", "violation", "this event violates a property of the file"}
+	failureLabel          = labelStyle{"harms", "✕", "causes failure", "the failure happens with this event"}
+	towardsLabel          = labelStyle{"towards", "▲", "leads to failure", "it makes the failure inevitable"}
+	rulesOutLabel         = labelStyle{"prevents", "✓", "avoids failure", "no interleaving fails after it"}
+	violatesPropertyLabel = labelStyle{"harms", "✕", "violation", "this event violates a property of the file"}
 )
 
 var labelStyles = map[analysis.Label]labelStyle{
-	analysis.CausesFailure:          harmLabel,
+	analysis.CausesFailure:          failureLabel,
 	analysis.MakesFailureInevitable: towardsLabel,
 	analysis.PreventsFailure:        rulesOutLabel, analysis.EndsWell: rulesOutLabel,
 }
@@ -28,8 +28,8 @@ var labelStyles = map[analysis.Label]labelStyle{
 // labelStyle returns the label on the button of e, or false if it has none. No search looks ahead in an opened
 // file, so its only label says that e itself violates a property.
 func (e Event) labelStyle(isFromFile bool) (labelStyle, bool) {
-	if isFromFile && e.Breaks != "" {
-		return breaksRuleLabel, true
+	if isFromFile && e.Violations != "" {
+		return violatesPropertyLabel, true
 	}
 	style, ok := labelStyles[e.label]
 	return style, ok

@@ -21,7 +21,7 @@ type Event struct {
 	engine.Choice
 	Number         int    // its place in the list, from 1; 0 for a fault that needs another setting
 	Hint           string // the first thing that it would change
-	Breaks         string // "breaks 2 properties"; empty when it breaks none
+	Violations     string // "breaks 2 properties"; empty when it breaks none
 	Breaking       string // the titles of the rules that it breaks
 	label          analysis.Label
 	Ahead          bool   // it is the next event of the schedule
@@ -84,16 +84,16 @@ func (e Event) buttonAttributes(prefix string) templ.Attributes {
 
 // tip returns what appears on hover and focus of the event's button: its sentence and its effect.
 func (e Event) tip() string {
-	breaks := e.Breaks
+	violations := e.Violations
 	if e.Breaking != "" {
-		breaks += ": " + e.Breaking
+		violations += ": " + e.Breaking
 	}
 	key := ""
 	if 1 <= e.Number && e.Number <= 9 {
 		key = fmt.Sprint("Shortcut: ", e.Number)
 	}
 	label := labelStyles[e.label]
-	return page.JoinNonEmpty("\n", e.Words.Sentence, page.JoinNonEmpty(" ", label.sign, label.text), e.Hint, breaks, e.Leaves, key)
+	return page.JoinNonEmpty("\n", e.Words.Sentence, page.JoinNonEmpty(" ", label.sign, label.text), e.Hint, violations, e.Leaves, key)
 }
 
 // ariaLabel returns the name of an event's button for a screen reader.
@@ -102,12 +102,12 @@ func (e Event) ariaLabel() string {
 	if e.Lost {
 		warning = e.Leaves
 	}
-	return page.JoinNonEmpty(", ", e.Words.Sentence, labelStyles[e.label].text, e.Breaks, warning)
+	return page.JoinNonEmpty(", ", e.Words.Sentence, labelStyles[e.label].text, e.Violations, warning)
 }
 
 // menuNote returns the small text under the event in a menu: its main change and how many rules it
 // would break, joined by " · ". It is "" if there is neither.
-func (e Event) menuNote() string { return page.JoinNonEmpty(" · ", e.Hint, e.Breaks) }
+func (e Event) menuNote() string { return page.JoinNonEmpty(" · ", e.Hint, e.Violations) }
 
 // comesNextInRun reports whether the event is the next one of the schedule or of its tail.
 func (e Event) comesNextInRun() bool { return e.Ahead || e.startsTail }
@@ -161,7 +161,7 @@ func newEvent(r *steprun.Run, number int, c engine.Choice, describe eventDescrib
 		e.Hint = "this model fails here"
 		e.Preview = "[]"
 		e.Breaking = f.Error()
-		e.Breaks = modelFails
+		e.Violations = modelFails
 	}
 	return e
 }
@@ -170,7 +170,7 @@ func newEvent(r *steprun.Run, number int, c engine.Choice, describe eventDescrib
 // it would break, and what becomes of the later steps. Choosing e leads to the given address.
 func fillEventEffects(r *steprun.Run, e *Event, to address.Address) {
 	e.startsTail = r.TakesAfterRun(e.Event.Event)
-	e.label = eventHarmLabel(r, e.Event.Event)
+	e.label = eventFailureLabel(r, e.Event.Event)
 	if r.IsUnsent() { // the rest needs no search
 		return
 	}
@@ -202,7 +202,7 @@ func fillEventEffects(r *steprun.Run, e *Event, to address.Address) {
 		titles = append(titles, v.Title)
 	}
 	if len(titles) > 0 {
-		e.Breaks = sentences.Breaks(len(titles))
+		e.Violations = sentences.Violates(len(titles))
 		e.Breaking = strings.Join(titles, "; ")
 	}
 	if !r.Offers(steprun.WithSecondRun) { // a caption is true of one run only
@@ -363,9 +363,9 @@ func describeDisplacedSteps(r *steprun.Run, to address.Address) (says string, lo
 	return "", false
 }
 
-// eventHarmLabel returns what choosing e after the step shown decides, such as [analysis.CausesFailure],
+// eventFailureLabel returns what choosing e after the step shown decides, such as [analysis.CausesFailure],
 // or 0 if it decides nothing or that is unknown or hidden.
-func eventHarmLabel(r *steprun.Run, e engine.Event) analysis.Label {
+func eventFailureLabel(r *steprun.Run, e engine.Event) analysis.Label {
 	switch o := r.Outlook(); {
 	case o == nil:
 		return 0

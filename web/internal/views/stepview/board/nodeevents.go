@@ -20,7 +20,7 @@ var otherNode = scene.Node{Key: "other-events", Title: "Other events", Size: sce
 
 // addEventButtons sets o.Head and o.Foot, so that each node of the given stage gets buttons for its next
 // events, and a menu. If some events belong to no node, it adds a node "Other events" to the stage.
-func addEventButtons(r *steprun.Run, next []Event, drawn *diagram.Stage, o *diagram.Options) {
+func addEventButtons(r *steprun.Run, next []Event, drawn *diagram.Diagram, o *diagram.Options) {
 	nodes := map[string]*nodeEvents{}
 	hasFirst := r.IsSecond()
 	for _, n := range newEventNodes(r, next) {
@@ -65,7 +65,7 @@ func newEventNodes(r *steprun.Run, next []Event) (nodes []*nodeEvents) {
 			byNode[node] = append(byNode[node], e)
 		}
 	}
-	for _, n := range append(slices.Clip(r.Stage().Scene.Nodes), otherNode) {
+	for _, n := range append(slices.Clip(r.Diagram().Scene.Nodes), otherNode) {
 		isOwnFault := func(e engine.EventInfo) bool { return e.Sign == engine.Fault && e.Component == n.Key }
 		if len(byNode[n.Key]) > 0 || r.Offers(steprun.WithFaults) && slices.ContainsFunc(r.Machine().Events(), isOwnFault) {
 			nodes = append(nodes, newNodeEvents(r, n, byNode[n.Key], next))
@@ -164,7 +164,7 @@ func isReplica(r *steprun.Run, n scene.Node) bool {
 // nodeForEvent returns the key of the stage node that lists e. That is the node of e's component, or otherNode if
 // the component is not drawn.
 func nodeForEvent(r *steprun.Run, e engine.EventInfo) string {
-	if slices.ContainsFunc(r.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == e.Component }) {
+	if slices.ContainsFunc(r.Diagram().Scene.Nodes, func(n scene.Node) bool { return n.Key == e.Component }) {
 		return e.Component
 	}
 	return otherNode.Key

@@ -185,11 +185,11 @@ func findMovedEvent(slotOf map[string]string, n *nodeEvents) string {
 }
 
 func TestRacingEventsKeepApart(t *testing.T) {
-	lesson := parseLink(t, "hdds-17579?p=lesson")
-	sr := newSlotReader(t, lesson.Scenario)
+	walkthrough := parseLink(t, "hdds-17579?p=lesson")
+	sr := newSlotReader(t, walkthrough.Scenario)
 	holder := map[string]string{}
-	for step := 10; step <= lesson.Step; step++ {
-		for _, n := range sr.nodesAt(lesson.At(step), noSearch) {
+	for step := 10; step <= walkthrough.Step; step++ {
+		for _, n := range sr.nodesAt(walkthrough.At(step), noSearch) {
 			for id, part := range liveParts(n) {
 				code := part.info.Code
 				if code != "a2" && code != "cf2" {
@@ -212,7 +212,7 @@ func TestSearchMovesNoEvent(t *testing.T) {
 	sr := newSlotReader(t, a.Scenario)
 	slotsWith := func(in steprun.Inputs) (slots string, isPending bool) {
 		r := in.Run(a)
-		return allSlotCodes(newEventNodes(r, newNextEvents(r, fillEventEffects))), r.Account().IsPending()
+		return allSlotCodes(newEventNodes(r, newNextEvents(r, fillEventEffects))), r.Result().IsPending()
 	}
 	early, wasPending := slotsWith(sr.Known())
 	late, isPending := slotsWith(sr.Searching())

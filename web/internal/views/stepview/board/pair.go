@@ -15,19 +15,19 @@ import (
 )
 
 // A VariableFilter leaves out of a drawing the variables of an opened file that the reader has not asked for.
-type VariableFilter func(*steprun.Run, *diagram.Stage) (tools func(scene.Place) templ.Component)
+type VariableFilter func(*steprun.Run, *diagram.Diagram) (tools func(scene.Place) templ.Component)
 
 // OfPair draws two runs side by side.
-func OfPair(runs []*steprun.Run, at steprun.Position, next []Event, parting Parting, filter VariableFilter) Diagram {
+func OfPair(runs []*steprun.Run, at steprun.Position, next []Event, parting Parting, filter VariableFilter) Board {
 	a := runs[0]
 	pair := steprun.Pair{A: a, B: runs[1]}
-	s := Diagram{isFromFile: a.Offers(steprun.WithVariables), legend: diagram.TreeLegend(false)}
+	s := Board{isFromFile: a.Offers(steprun.WithVariables), legend: diagram.TreeLegend(false)}
 	for i := range runs {
-		s.sides = append(s.sides, newStageSide(pair, i, next, parting, filter))
+		s.sides = append(s.sides, newDiagramSide(pair, i, next, parting, filter))
 	}
-	rows, _ := a.Stage().Table()
+	rows, _ := a.Diagram().Table()
 	s.hasTables = len(rows) > 0
-	if a.Offers(steprun.WithAccount) {
+	if a.Offers(steprun.WithResult) {
 		signs := s.sides[0].signs | s.sides[1].signs
 		s.legend = newLegend(runs, at, next, signs)
 		s.hasDifference = signs&diagram.SignApart != 0
@@ -36,24 +36,24 @@ func OfPair(runs []*steprun.Run, at steprun.Position, next []Event, parting Part
 }
 
 // HidesDifference reports whether the diagram has two runs of a model, and outlines nothing in them.
-func (s Diagram) HidesDifference() bool { return !s.isFromFile && !s.hasDifference }
+func (s Board) HidesDifference() bool { return !s.isFromFile && !s.hasDifference }
 
 // SetEvents gives each of two runs the words for its step.
-func (s *Diagram) SetEvents(events [2]string) {
+func (s *Board) SetEvents(events [2]string) {
 	for i := range s.sides {
 		s.sides[i].event = events[i]
 	}
 }
 
-// newStageSide returns the stage of run i (0 or 1), with its differences from the other run marked,
+// newDiagramSide returns the stage of run i (0 or 1), with its differences from the other run marked,
 // and controls for its next events.
-func newStageSide(rp steprun.Pair, i int, next []Event, parting Parting, filter VariableFilter) stageSide {
+func newDiagramSide(rp steprun.Pair, i int, next []Event, parting Parting, filter VariableFilter) diagramSide {
 	runs := []*steprun.Run{rp.A, rp.B}
 	r := runs[i]
-	drawn, o := stageCopyAndOptions(r)
+	drawn, o := diagramCopyAndOptions(r)
 	o.First = parting.node
 	o.Spare = parting.places
-	o.Twin = runs[1-i].Stage().Scene
+	o.Twin = runs[1-i].Diagram().Scene
 	apart := compare.Cells(rp.A.After(), rp.B.After())
 	o.Label = "the system, " + r.Caption()
 	o.Apart = func(key string) bool { return slices.Contains(apart, key) }
@@ -63,7 +63,7 @@ func newStageSide(rp steprun.Pair, i int, next []Event, parting Parting, filter 
 	if r.Offers(steprun.WithVariables) {
 		filter(r, &drawn)
 	}
-	side := stageSide{
+	side := diagramSide{
 		drawing: drawn.Render(o),
 		signs:   drawn.UsedSigns(o),
 		caption: controls.Button{Label: sentences.Capitalize(r.Caption()), Link: r.OtherPairViewLink(singleRunLooks[i])},
@@ -71,11 +71,11 @@ func newStageSide(rp steprun.Pair, i int, next []Event, parting Parting, filter 
 	if !r.Offers(steprun.WithFuture) { // a vote is open
 		return side
 	}
-	if r.Offers(steprun.WithAccount) {
-		ending := r.Narrative().End()
+	if r.Offers(steprun.WithResult) {
+		ending := r.Commentary().End()
 		side.outcome = runOutcome{label: r.OutcomeLabel(), sentence: ending.Sentence, tone: ending.Tone}
 	}
-	if tone, status := r.BareNarrative().Status(); tone == "" || tone != side.outcome.tone { // it would repeat the outcome
+	if tone, status := r.BareCommentary().Status(); tone == "" || tone != side.outcome.tone { // it would repeat the outcome
 		side.tone = tone
 		side.status = status
 	}

@@ -18,7 +18,7 @@ type Parting struct {
 // FindParting returns where two runs first differ.
 func FindParting(rp steprun.Pair) Parting {
 	p := Parting{node: firstDifferingNode(rp)}
-	if d, ok := rp.Parting(); ok && rp.A.Offers(steprun.WithAccount) {
+	if d, ok := rp.Parting(); ok && rp.A.Offers(steprun.WithResult) {
 		rp.A.TryModelCall(func() { p.places = fittingDifferences(rp, d.Step) })
 	}
 	return p
@@ -29,8 +29,8 @@ func fittingDifferences(rp steprun.Pair, step int) []string {
 	a := diagram.New(rp.A.Addr().Scenario, rp.A.Trace(), step, step).Scene
 	b := diagram.New(rp.B.Addr().Scenario, rp.B.Trace(), step, step).Scene
 	places := differingPlaces(a, b)
-	places = rp.A.Stage().FittingSpare(diagram.Options{Twin: rp.B.Stage().Scene, Spare: places})
-	return rp.B.Stage().FittingSpare(diagram.Options{Twin: rp.A.Stage().Scene, Spare: places})
+	places = rp.A.Diagram().FittingSpare(diagram.Options{Twin: rp.B.Diagram().Scene, Spare: places})
+	return rp.B.Diagram().FittingSpare(diagram.Options{Twin: rp.A.Diagram().Scene, Spare: places})
 }
 
 // differingPlaces returns the IDs of the places that both scenes have, but with different items.

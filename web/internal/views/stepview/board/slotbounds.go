@@ -28,7 +28,7 @@ func (n *nodeEvents) showBoundedEvents(r *steprun.Run, all []faults.Injection) {
 			continue
 		}
 		own := slices.DeleteFunc(slices.Clone(n.bounded), func(f faults.Injection) bool {
-			return f.Reason != "" || f.Budget.MenuOnly || planned.position(f.Event) < 0
+			return f.Reason != "" || f.Bound.MenuOnly || planned.position(f.Event) < 0
 		})
 		if room := n.mostParts(i); len(own) > room {
 			slices.SortStableFunc(own, latestFirst)
@@ -72,7 +72,7 @@ func (n *nodeEvents) explainBound(r *steprun.Run, e engine.EventInfo, reason str
 func (n *nodeEvents) countBoundedInMenu() (count int) {
 	for _, f := range n.bounded {
 		e := Event{Choice: f.Choice}
-		deservesButton := f.Reason == "" && !f.Budget.MenuOnly && !e.isFault()
+		deservesButton := f.Reason == "" && !f.Bound.MenuOnly && !e.isFault()
 		if deservesButton && !n.hasButton(e) {
 			count++
 		}

@@ -83,8 +83,8 @@ func (s *plannedSlot) takeIn(other plannedSlot) {
 // beginsWide reports whether the first slot may split, for which it needs half a line.
 func (p slotPlan) beginsWide() bool { return len(p) > 0 && p[0].kind.Splits }
 
-func (p slotPlan) isWiderThan(room textwidth.Em) bool {
-	return slices.ContainsFunc(p, func(slot plannedSlot) bool { return textwidth.Of(slot.widest) > room })
+func (p slotPlan) isWiderThan(width textwidth.Em) bool {
+	return slices.ContainsFunc(p, func(slot plannedSlot) bool { return textwidth.Of(slot.widest) > width })
 }
 
 // withoutFaults returns p without its faults, which are then only in the menu. Events that shared a slot with a
@@ -137,10 +137,10 @@ func (s plannedSlot) hasFault() bool { return slices.ContainsFunc(s.events, step
 // perChoice splits s into a slot for each event of its first action, such as "Read from om1" and "Read from om2".
 // An event of another action joins the slot with the same arguments, or else the first. It returns s unsplit if
 // that would take more than room slots or more than one line.
-func (s plannedSlot) perChoice(room int) (apart []plannedSlot) {
+func (s plannedSlot) perChoice(width int) (apart []plannedSlot) {
 	rest := slices.Clone(s.events)
 	choices := extractEvents(&rest, func(e engine.EventInfo) bool { return e.Action == s.events[0].Action })
-	fits := 1 < len(choices) && len(choices) <= min(room, slotsPerLine)
+	fits := 1 < len(choices) && len(choices) <= min(width, slotsPerLine)
 	if !fits || s.kind.OneAtATime || s.kind.Splits || s.hasFault() {
 		return []plannedSlot{s}
 	}

@@ -41,7 +41,7 @@ func newVersionControls(r *steprun.Run, component string) versionControls {
 	if switches := nodeMenuSwitches(r, component); len(switches) > 0 {
 		c.label = versionLabel(r, component, c.patch != nil && c.patch.isOn)
 		c.mayUpgrade = setupwords.MayUpgrade(r.Setup(), component)
-		if r.Offers(steprun.WithAccount|steprun.WithFuture) && !r.Offers(steprun.WithSecondRun) { // the tab "Code" has the versions
+		if r.Offers(steprun.WithResult|steprun.WithFuture) && !r.Offers(steprun.WithSecondRun) { // the tab "Code" has the versions
 			return c
 		}
 		c.menu = &controls.Menu{ID: "switch-" + c.id, Label: "versions of " + c.name, Content: func() templ.Component {

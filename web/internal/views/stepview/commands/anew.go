@@ -27,7 +27,7 @@ func (ap Applier) findAnew(shown *analysis.Result, setup engine.Setup) (to addre
 	}
 	f.isAnew = true
 
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	run, ok := f.restore(unpatched)
 	if !ok {
 		run, ok = f.findRun(unpatched)

@@ -16,7 +16,7 @@ import (
 
 // possibleEvents returns those of the given events that are possible in the setups of an address, and their steps.
 func (ap Applier) possibleEvents(a address.Address, all engine.Schedule) (events engine.Schedule, steps []int) {
-	unpatched, _ := compare.WithRole(a.Setup, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(a.Setup, engine.SetupUnpatched)
 	var runs []engine.Trace
 	for _, setup := range []engine.Setup{unpatched, a.Setup, a.Given(a.Compares())} {
 		runs = append(runs, ap.Cache.Replay(setup, all))

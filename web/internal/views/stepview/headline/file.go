@@ -10,7 +10,7 @@ import (
 
 // fileHeadline returns the headline of a trace, a log or a state graph.
 func fileHeadline(r *steprun.Run, at steprun.Position, facts Facts) Headline {
-	told := r.BareNarrative().Banner(r.Stage())
+	told := r.BareCommentary().Banner(r.Diagram())
 	h := composeHeadline(r, at, told.Text, bannerVerdict(told))
 	h.skipReason = told.Skipped
 	if r.Addr().Scenario.Origin != engine.OriginGraph {

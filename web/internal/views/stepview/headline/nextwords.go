@@ -11,7 +11,7 @@ import (
 // describeNext returns the remark under the headline on what Next does, if the boxes do not say that. It may also say
 // that a bound has halted the run for good. Otherwise it returns "".
 func describeNext(r *steprun.Run, at steprun.Position) string {
-	if r.Account().IsPending() {
+	if r.Result().IsPending() {
 		return "" // a search may yet find a counterexample for Next to follow
 	}
 	switch wayOn := r.Next().WayOn; {

@@ -86,7 +86,7 @@ func consequenceButton(r *steprun.Run) controls.Button {
 	s := r.Addr().Scenario
 	step := r.Addr().Step
 	at, ok := r.Places().Preset(s, consequencePreset)
-	if !ok || step != r.OwnForecast().Marks.Failure || !hasWatchedMainRun(r) {
+	if !ok || step != r.OwnExtendedRun().Marks.Failure || !hasWatchedMainRun(r) {
 		return controls.Button{}
 	}
 	return related.PlayButton(r, "consequence", "See it come back", at.At(len(at.Schedule)), step)

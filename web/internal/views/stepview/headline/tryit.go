@@ -47,7 +47,7 @@ func taskOfRun(r *steprun.Run) (engine.Posed, bool) {
 	first, hasFirst := places.FirstTask(r.Places(), s)
 	ofWalkthrough, _ := places.BugChallenge(s)
 	tasks := []engine.Posed{first, ofWalkthrough}
-	if unpatched, _ := compare.WithRole(r.Setup(), engine.SetupShipped); unpatched != first.Setup {
+	if unpatched, _ := compare.WithRole(r.Setup(), engine.SetupUnpatched); unpatched != first.Setup {
 		slices.Reverse(tasks) // with other settings, r may pass the first task's failure on its way to the second's
 	}
 	for _, task := range tasks {
@@ -67,10 +67,10 @@ func taskOfRun(r *steprun.Run) (engine.Posed, bool) {
 // repeatingWins reports whether a reader wins a task by repeating the events of r.
 func repeatingWins(r *steprun.Run, task engine.Posed) bool {
 	if !places.IsUnscored(task) {
-		about := replays.Subject{Setup: r.Setup(), Forecast: r.OwnForecast(), Topic: "wins " + task.Name}
+		about := replays.Subject{Setup: r.Setup(), Extended: r.OwnExtendedRun(), Topic: "wins " + task.Name}
 		return replays.Summary(r.Replays(), about, r.Addr().Schedule, func() bool { return places.RepeatingWins(task, r.Addr().Schedule) })
 	}
-	unpatched := r.Account().UnderRole(engine.SetupShipped)
+	unpatched := r.Result().UnderRole(engine.SetupUnpatched)
 	start := len(task.Events)
 	if unpatched == nil || unpatched.At.Setup != task.Setup {
 		return false
@@ -81,7 +81,7 @@ func repeatingWins(r *steprun.Run, task engine.Posed) bool {
 // isSolutionOf reports whether the reader has built r by hand in the task's setup, in any version. The caller must
 // know that r wins the task.
 func isSolutionOf(r *steprun.Run, task engine.Posed) bool {
-	unpatched, _ := compare.WithRole(r.Setup(), engine.SetupShipped)
+	unpatched, _ := compare.WithRole(r.Setup(), engine.SetupUnpatched)
 	hasLeftPreset := r.PresetName() != "" || len(r.Addr().Branches) > 0
 	return r.IsOwn() && !hasLeftPreset && unpatched == task.Setup
 }

@@ -28,7 +28,7 @@ func newMessageMenu(r *steprun.Run) (m messageMenu) {
 		c := messageChoice{MessageVariable: v}
 		other := "on"
 		if processes != "auto" { // the guess was made for the default processes, so ask the drawing instead
-			c.HoldsMessages = drawsAsMessages(r.Stage().Scene, v.Name)
+			c.HoldsMessages = drawsAsMessages(r.Diagram().Scene, v.Name)
 		}
 		switch isChosen := r.Setup().Get(v.Key) != "auto"; {
 		case isChosen:

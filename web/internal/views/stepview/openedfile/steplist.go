@@ -72,7 +72,7 @@ func newListedStep(r *steprun.Run, n int) listedStep {
 		s.note = "did not happen"
 	case isInLoop(r, n):
 		s.repeats = true
-	case r.BreaksRule(n):
+	case r.ViolatesProperty(n):
 		s.note = "violation"
 	}
 	return s
@@ -104,7 +104,7 @@ func stepClass(r *steprun.Run, n int) string {
 	}
 	if isInLoop(r, n) {
 		classes = append(classes, "in-loop")
-	} else if r.BreaksRule(n) {
+	} else if r.ViolatesProperty(n) {
 		classes = append(classes, "brk")
 	}
 	return strings.Join(classes, " ")

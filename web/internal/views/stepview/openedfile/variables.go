@@ -157,7 +157,7 @@ func stepNamesLabel(choices []engine.Option, current string) string {
 
 // FilterVariables applies the reader's pins and filters to the variables on the stage of an opened
 // file. It returns a function that renders the buttons "pin" and "hide" for a variable.
-func FilterVariables(r *steprun.Run, drawn *diagram.Stage) (tools func(scene.Place) templ.Component) {
+func FilterVariables(r *steprun.Run, drawn *diagram.Diagram) (tools func(scene.Place) templ.Component) {
 	byName := map[string]variable{}
 	for _, v := range fileVariables(r) {
 		byName[v.Name] = v

@@ -11,7 +11,7 @@ import (
 
 // OwnRunButton returns the button that starts afresh, unpatched and with the settings of r.
 func OwnRunButton(r *steprun.Run) controls.Button {
-	unpatched, _ := compare.WithRole(r.Setup(), engine.SetupShipped)
+	unpatched, _ := compare.WithRole(r.Setup(), engine.SetupUnpatched)
 	start := address.Of(r.Addr().Scenario, unpatched, PreludeOf(r))
 	return controls.Button{ID: "try-it", Label: "Start your own run", Link: page.Link{Href: r.Places().Href(start)}}
 }

@@ -34,7 +34,7 @@ func (c *codeTab) render(runs []*steprun.Run, at steprun.Position) templ.Compone
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		for _, r := range runs {
-			if code := r.Narrative().Code(storyControls(at)); code != nil {
+			if code := r.Commentary().Code(storyControls(at)); code != nil {
 				if r.Caption() != "" {
 					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<h3>")
 					if templ_7745c5c3_Err != nil {
@@ -123,7 +123,7 @@ func (c *codeTab) render(runs []*steprun.Run, at steprun.Position) templ.Compone
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = rulesTab(newRuleLists(runs)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = propertiesTab(newPropertyLists(runs)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -131,7 +131,7 @@ func (c *codeTab) render(runs []*steprun.Run, at steprun.Position) templ.Compone
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		for _, b := range c.ways {
+		for _, b := range c.links {
 			templ_7745c5c3_Err = b.Render("").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -55,10 +55,10 @@ func describeEditResult(r *steprun.Run, before engine.Trace, events engine.Sched
 	run := r.Analysis().Variant(r.Setup(), events)
 	t := run.Trace
 	about, ok := r.Analysis().MainViolation()
-	switch n := compare.Breaks(t, about.Property); {
+	switch n := compare.FirstViolation(t, about.Property); {
 	case n >= 0 && ok:
 		tone = fix.Bad
-		says = sentences.StillBreaks(n, about.Title)
+		says = sentences.StillViolates(n, about.Title)
 	case n < 0 && ok:
 		tone = fix.Neutral
 		says = sentences.Avoids(about.Title)

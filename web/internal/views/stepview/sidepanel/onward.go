@@ -21,10 +21,10 @@ func waysOnward(r *steprun.Run) []controls.Button {
 	case box.Fitting != "":
 		return []controls.Button{presetButton(r, "Open a feasible run", box.Fitting)}
 	case box.Outlook != nil:
-		return []controls.Button{showHarmButton(r, box.Outlook), leaveAloneButton(r)}
+		return []controls.Button{showFailureButton(r, box.Outlook), leaveAloneButton(r)}
 	case r.Next().Counterexample != nil:
-		return []controls.Button{showHarmButton(r, r.Outlook())}
-	case !box.IsPending && box.Step > r.Addr().Step && box.Step <= steprun.LastTailStep(r.OwnForecast()):
+		return []controls.Button{showFailureButton(r, r.Outlook())}
+	case !box.IsPending && box.Step > r.Addr().Step && box.Step <= steprun.LastTailStep(r.OwnExtendedRun()):
 		return []controls.Button{playAheadButton(r, showMeID, "Show me", box.Step)}
 	}
 	return nil
@@ -32,22 +32,22 @@ func waysOnward(r *steprun.Run) []controls.Button {
 
 const showMeID = "show-me"
 
-// showHarmButton returns the button "Show me", which leads to the failure that an outlook announces. With
+// showFailureButton returns the button "Show me", which leads to the failure that an outlook announces. With
 // JavaScript it plays the steps up to there, unless the run is long. It is the zero button if no way is known.
-func showHarmButton(r *steprun.Run, o *analysis.Outlook) controls.Button {
-	harm, ok := analysis.VersionResult{Ending: analysis.Ending{Outlook: o}, Of: r.Account()}.FailureAddress()
+func showFailureButton(r *steprun.Run, o *analysis.Outlook) controls.Button {
+	failure, ok := analysis.VersionResult{Ending: analysis.Ending{Outlook: o}, Of: r.Result()}.FailureAddress()
 	switch {
 	case !ok:
 		return controls.Button{}
 	case r.HasLongAddress():
 		return controls.Button{ID: showMeID, Label: "Show me", Link: page.Link{Go: "harm"}}
 	}
-	return related.PlayButton(r, showMeID, "Show me", harm, harm.Step-len(o.Counterexample))
+	return related.PlayButton(r, showMeID, "Show me", failure, failure.Step-len(o.Counterexample))
 }
 
 // playAheadButton is like [related.PlayButton] for a later step of r or of its tail.
 func playAheadButton(r *steprun.Run, id, label string, step int) controls.Button {
-	to := r.OwnForecast().StepInto(r.Addr(), step)
+	to := r.OwnExtendedRun().StepInto(r.Addr(), step)
 	if r.HasLongAddress() {
 		return controls.Button{ID: id, Label: label, Link: r.Link(to, fmt.Sprint("k.", to.Step))}
 	}
@@ -57,10 +57,10 @@ func playAheadButton(r *steprun.Run, id, label string, step int) controls.Button
 // leaveAloneButton returns "Run to the end", which plays r's tail. It is the zero button if r has no tail, or if
 // Next follows the tail anyway.
 func leaveAloneButton(r *steprun.Run) controls.Button {
-	if f := r.OwnForecast(); f.Trace.Len() == f.Own || slices.Equal(f.Schedule, r.Ahead().Schedule) {
+	if f := r.OwnExtendedRun(); f.Trace.Len() == f.Own || slices.Equal(f.Schedule, r.Ahead().Schedule) {
 		return controls.Button{}
 	}
-	return playAheadButton(r, "leave-alone", "Run to the end", steprun.LastTailStep(r.OwnForecast()))
+	return playAheadButton(r, "leave-alone", "Run to the end", steprun.LastTailStep(r.OwnExtendedRun()))
 }
 
 // ticketRunButton returns the link to the start of the ticket's own run, or the zero button if there is none.

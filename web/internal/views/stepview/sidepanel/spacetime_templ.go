@@ -352,7 +352,7 @@ func runOverview(d *spaceTime) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if part.breaksRule {
+				if part.violatesProperty {
 					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 29, "(includes a violation)")
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err

@@ -491,7 +491,7 @@ func boardRows(b Board, offersHistory bool) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					var templ_7745c5c3_Var17 = []any{fmt.Sprintf("c%d", i+1), templ.KV("breaks", c.Broken)}
+					var templ_7745c5c3_Var17 = []any{fmt.Sprintf("c%d", i+1), templ.KV("breaks", c.Violated)}
 					templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var17...)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
@@ -582,7 +582,7 @@ func boardRows(b Board, offersHistory bool) templ.Component {
 }
 
 // violationMark renders ✕ if broken is set.
-func violationMark(broken bool) templ.Component {
+func violationMark(violated bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -599,7 +599,7 @@ func violationMark(broken bool) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if broken {
+		if violated {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 59, "<b class=\"x\" aria-hidden=\"true\">✕</b><span class=\"sr\">violated:</span>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -699,7 +699,7 @@ func boardCell(c Cell) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = violationMark(c.Broken).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = violationMark(c.Violated).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -740,7 +740,7 @@ func boardCell(c Cell) templ.Component {
 			}
 		} else {
 			for i, p := range c.Parts {
-				templ_7745c5c3_Err = cellPiece(p, c.Broken && i == 0).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = cellPiece(p, c.Violated && i == 0).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -751,7 +751,7 @@ func boardCell(c Cell) templ.Component {
 }
 
 //go:noinline
-func cellPiece(p Piece, broken bool) templ.Component {
+func cellPiece(p Piece, violated bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -778,7 +778,7 @@ func cellPiece(p Piece, broken bool) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = violationMark(broken).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = violationMark(violated).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -840,7 +840,7 @@ func cellPiece(p Piece, broken bool) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = violationMark(broken).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = violationMark(violated).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -13,11 +13,11 @@ import (
 // nextEventOfPair returns the words for the event that Next takes to reach a step of two runs. names has a word for
 // each run. It takes the fullest wording that fits one line of a phone.
 func nextEventOfPair(runs []*steprun.Run, names [2]string, step int) string {
-	const room textwidth.Em = 28
+	const width textwidth.Em = 28
 	asSentence := func(t engine.Trace) string { return t.Words(step).Sentence }
 	asLabel := func(t engine.Trace) string { return t.Event(step).Label } // it does not depend on the state
 	for _, describe := range []func(engine.Trace) string{asSentence, asLabel} {
-		if text := describeStepOfPair(runs, names, step, describe); textwidth.Of(text) <= room {
+		if text := describeStepOfPair(runs, names, step, describe); textwidth.Of(text) <= width {
 			return text
 		}
 	}
@@ -32,7 +32,7 @@ func nextEventOfPair(runs []*steprun.Run, names [2]string, step int) string {
 func describeStepOfPair(runs []*steprun.Run, names [2]string, step int, describe func(engine.Trace) string) string {
 	var texts, named []string
 	for i, r := range runs {
-		if t := r.OwnForecast().Trace; step <= t.Len() && t.Steps[step].Happened() {
+		if t := r.OwnExtendedRun().Trace; step <= t.Len() && t.Steps[step].Happened() {
 			texts = append(texts, describe(t))
 			named = append(named, describe(t)+" ("+names[i]+")")
 		}

@@ -39,7 +39,7 @@ func (p *player) attributes() templ.Attributes {
 // cachedKnownKeyEvents caches the result of [knownKeyEvents]. The result can change once the unpatched run has been
 // searched, so the results before and after that search are cached apart.
 func cachedKnownKeyEvents(r *steprun.Run) []int {
-	unpatched := r.Account().UnderRole(engine.SetupShipped)
+	unpatched := r.Result().UnderRole(engine.SetupUnpatched)
 	if unpatched == nil {
 		return nil
 	}
@@ -53,7 +53,7 @@ func cachedKnownKeyEvents(r *steprun.Run) []int {
 // same step and can still pass there. Once the unpatched run has failed, even an equal event is part of the fix.
 func knownKeyEvents(r *steprun.Run, unpatched *analysis.ExtendedRun) (known []int) {
 	f := r.Ahead()
-	if f != r.OwnForecast() || f.Marks.Acts < 0 {
+	if f != r.OwnExtendedRun() || f.Marks.Acts < 0 {
 		return nil
 	}
 	told := map[string]bool{}

@@ -47,7 +47,7 @@ func (m *movedEvent) blocks() [][]reorder.Block {
 		all := make([][]reorder.Block, len(m.Strips))
 		for i, strip := range m.Strips {
 			if slices.ContainsFunc(strip.Moments, reorder.Moment.IsPossible) {
-				all[i] = reorder.Blocks(r.OwnForecast(), r.Addr().Step, strip, keySteps(r))
+				all[i] = reorder.Blocks(r.OwnExtendedRun(), r.Addr().Step, strip, keySteps(r))
 			}
 		}
 		return all

@@ -1,0 +1,142 @@
+package explore
+
+import (
+	"context"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/internal/yield"
+)
+
+// Bounds of the runs that look for harm.
+const (
+	failureSeed     = 1
+	failureRunDepth = 60     // random events before the tail
+	maxTrimEvents   = 20_000 // events that shortening one way may replay
+	failureSamples  = 3      // how many harmful runs are shortened; the shortest result is kept
+)
+
+// failureWalker looks for harm by replaying known runs and by making random ones.
+type failureWalker struct {
+	*walker
+	machine engine.Machine
+	query   FailureQuery
+}
+
+// failingRun is a run that breaks a rule. For an eventually-rule, events does not include the tail.
+type failingRun struct {
+	events   []int
+	property int
+}
+
+func newFailureWalker(m engine.Machine, q FailureQuery) *failureWalker {
+	w := newWalker(m, m.Check(q.From))
+	w.start = q.From
+	w.watched = q.Properties
+	w.usedUp = q.UsedUp
+	return &failureWalker{w, m, q}
+}
+
+// findPathToFailure tries the known harmful schedules in w.query.Guides, and then random runs. If one
+// does harm, it shortens it and sets r.Way and r.Rule. It counts the random runs in r.Runs.
+func (w *failureWalker) findPathToFailure(ctx context.Context, r *FailureResult) {
+	found := w.tryKnownFailingRuns(ctx)
+	for ; found == nil && r.Runs < w.query.Runs && !yield.Stopped(ctx); r.Runs++ {
+		w.randomRun(failureSeed, r.Runs, failureRunDepth)
+		if run, ok := w.prefixToFirstFailure(); ok {
+			found = append(found, run)
+		}
+	}
+	slices.SortStableFunc(found, func(a, b failingRun) int { return len(a.events) - len(b.events) })
+	for _, run := range found[:min(len(found), failureSamples)] {
+		counterexample := w.shortenRun(run)
+		if r.Counterexample == nil || len(counterexample) < len(r.Counterexample) {
+			r.Counterexample = counterexample
+			r.Property = run.property
+		}
+	}
+}
+
+// tryKnownFailingRuns replays the empty run and every suffix of each schedule in w.query.Guides,
+// each with its tail, and returns those that do harm. It tries every suffix because the first state
+// may lie anywhere along such a schedule.
+func (w *failureWalker) tryKnownFailingRuns(ctx context.Context) (found []failingRun) {
+	try := func(events []int) {
+		w.replayEnabled(events)
+		if len(w.events) == 0 && len(events) > 0 {
+			return
+		}
+		w.runTail()
+		run, ok := w.prefixToFirstFailure()
+		if ok && !slices.ContainsFunc(found, func(other failingRun) bool { return slices.Equal(other.events, run.events) }) {
+			found = append(found, run)
+		}
+	}
+	try(nil)
+	for _, known := range w.query.KnownRuns {
+		var events []int
+		for _, e := range known {
+			if n, ok := w.machine.Find(string(e)); ok && w.machine.Events()[n].Absent == "" {
+				events = append(events, n)
+			}
+		}
+		for i := 0; i < len(events) && !yield.Stopped(ctx); i++ {
+			w.reset()
+			if w.cursor.Allows(events[i]) {
+				try(events[i:])
+			}
+		}
+	}
+	return found
+}
+
+// replayEnabled replays events from the start, skipping disabled ones. It adds no tail.
+func (w *failureWalker) replayEnabled(events []int) {
+	w.reset()
+	for _, event := range events {
+		if w.cursor.Allows(event) {
+			w.applyEvent(event)
+		}
+	}
+}
+
+// prefixToFirstFailure returns the walker's run up to its first harm, and false if it does none.
+func (w *failureWalker) prefixToFirstFailure() (run failingRun, ok bool) {
+	first := undecided
+	for _, property := range w.watched {
+		step := w.decidedAt[property]
+		if step == undecided || first != undecided && step >= first {
+			continue
+		}
+		first = step
+		if w.properties[property].Kind == engine.KindEventually {
+			step = w.tailStart
+		}
+		run = failingRun{slices.Clone(w.events[:step]), property}
+	}
+	return run, first != undecided
+}
+
+// shortenRun removes events from a run as long as its first harm still breaks the same rule. For an
+// eventually-rule, the result includes the tail.
+func (w *failureWalker) shortenRun(run failingRun) engine.Schedule {
+	t := trimmer{eventsLeft: maxTrimEvents}
+	t.try = func(events []int) ([]int, bool) {
+		w.replayEnabled(events)
+		if w.properties[run.property].Kind == engine.KindEventually {
+			w.runTail()
+			t.eventsLeft -= len(w.events) - w.tailStart
+		}
+		shorter, ok := w.prefixToFirstFailure()
+		return shorter.events, ok && shorter.property == run.property
+	}
+	w.replayEnabled(t.removePairs(t.minimize(run.events)))
+	if w.properties[run.property].Kind == engine.KindEventually {
+		w.runTail()
+	}
+	counterexample := engine.Schedule{}
+	for _, event := range w.events {
+		counterexample = append(counterexample, w.machine.Events()[event].Event)
+	}
+	return counterexample
+}

@@ -1,0 +1,255 @@
+package classroom
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"interleave/store"
+	"interleave/web/internal/live"
+)
+
+// classroom is the in-memory state of a room. One goroutine owns it, and runs requests in turn.
+type classroom struct {
+	registry *Registry
+	code     string
+	requests chan func()
+	done     chan struct{} // closed when the goroutine has ended
+
+	snapshot atomic.Pointer[store.Classroom] // a copy of current for other goroutines
+	saving   atomic.Bool                     // a goroutine is about to store the newest state
+	writing  sync.Mutex                      // serializes writes, so that the newest one wins
+	stored   store.Classroom                 // what the store has; guarded by writing
+
+	// The room's goroutine alone uses these.
+	current       store.Classroom
+	lastUsed      time.Time        // when somebody came in or left
+	host          string           // the server's public host, from the last presenter who stepped
+	steps         map[bool][]byte  // the message for the current step, rendered once; the key says whether it is for presenters
+	seats         map[*Seat]bool   // the value is true for a presenter
+	votes         ballot           // votes on the step shown
+	previousVotes ballot           // votes on the question whose answer is shown
+	revealsVote   bool             // the step shown has ended a vote on its next event
+	result        voteResult       // the result that was last sent to the followers
+	ballots       []chapterBallot  // votes by chapter, the most recently shown first
+	localCount    serverCount      // the last count of the followers at this server
+	countTimer    <-chan time.Time // says when to count again; nil: the count is up to date
+	peers         peerCounts
+	tab           string // the ID of the presenter's open tab; empty: unknown
+	ownTab        string // the same, if it was opened at this server
+
+	remoteAddr string             // of the last presenter who stepped; searches for followers count against that host
+	stopSearch context.CancelFunc // nil if the current step has needed no search
+}
+
+func newClassroom(rs *Registry, code string, now store.Classroom) *classroom {
+	r := &classroom{
+		registry: rs,
+		code:     code,
+		requests: make(chan func()),
+		done:     make(chan struct{}),
+		stored:   now,
+		lastUsed: time.Now(),
+		steps:    map[bool][]byte{},
+		seats:    map[*Seat]bool{},
+		peers:    peerCounts{},
+	}
+	r.setCurrent(now)
+	r.selectBallots("")
+	return r
+}
+
+// serveRequests runs the functions that runInClassroom passes to it, until the room ends or has been
+// empty for a while.
+func (r *classroom) serveRequests() {
+	defer r.subscribe()()
+	defer r.cancelSearch()
+	defer close(r.done) // do not wait for further messages of other servers
+	defer func() {
+		r.registry.mu.Lock()
+		defer r.registry.mu.Unlock()
+		delete(r.registry.open, r.code)
+	}()
+	again := time.NewTicker(publishInterval)
+	defer again.Stop()
+	for {
+		select {
+		case f := <-r.requests:
+			f()
+		case <-r.countTimer:
+			r.countTimer = nil
+			r.recount()
+		case <-again.C:
+			if len(r.seats) == 0 && time.Since(r.lastUsed) > idleTimeout {
+				return
+			}
+			r.publishCount(r.localCount)
+			if r.peers.dropExpired() {
+				r.sendTally()
+			}
+		case <-time.After(time.Until(r.current.Ends)):
+			for s := range r.seats {
+				s.Steps.Put(EndedMessage())
+			}
+			if err := r.registry.store.ForgetClassrooms(); err != nil {
+				r.registry.log.Error("a room that has ended is not forgotten", "err", err)
+			}
+			return
+		case <-r.registry.ctx.Done():
+			return
+		}
+	}
+}
+
+// runInClassroom runs f in the goroutine of the room, and waits for it. It returns false if the room has
+// ended.
+func (r *classroom) runInClassroom(f func()) bool {
+	done := make(chan struct{})
+	select {
+	case r.requests <- func() { defer close(done); f() }:
+		<-done
+		return true
+	case <-r.done:
+		return false
+	}
+}
+
+// classroomHeader is the part of a message that is about the room. A step or a tally names its
+// revision.
+type classroomHeader struct {
+	Revision  int   `json:"revision,omitzero"`
+	Own       bool  `json:"own,omitzero"`  // the page has taken this step itself, and shows it already
+	Away      bool  `json:"away,omitzero"` // the step was not shared, because the store cannot be reached
+	Ended     bool  `json:"ended,omitzero"`
+	Taken     bool  `json:"taken,omitzero"` // somebody else presents now
+	Followers *int  `json:"followers,omitempty"`
+	Votes     []int `json:"votes,omitempty"`  // the number of votes for each choice, up to the last choice that has any
+	Before    []int `json:"before,omitempty"` // the same for the question whose answer is shown
+	Mine      int   `json:"mine,omitzero"`    // the follower's own choice, counted from 1
+	Was       int   `json:"was,omitzero"`     // the follower's choice for the question whose answer is shown
+
+	Revealed bool `json:"revealed,omitzero"` // Before is the result of a vote, even if it is empty
+
+	Tab string `json:"tab,omitzero"` // the ID of the presenter's open tab
+
+	Dismissed *bool `json:"dismissed,omitempty"` // whether the presenter has ended the class
+}
+
+// encodeClassroomMessage returns a message in the form that the page's script reads.
+func encodeClassroomMessage(classroom classroomHeader, p Page) []byte {
+	return live.EncodeMessage(struct {
+		URL       string          `json:"url,omitzero"`
+		Classroom classroomHeader `json:"room"`
+	}{p.URL, classroom}, p.HTML)
+}
+
+// EndedMessage returns the message for a page whose room has ended.
+func EndedMessage() []byte { return encodeClassroomMessage(classroomHeader{Ended: true}, Page{}) }
+
+// stepMessage returns the message with the room's current step. It is rendered once for all presenters, and once for
+// all followers. Its links use the presenter's host, whichever host a follower has used.
+func (r *classroom) stepMessage(presents bool) []byte {
+	if r.steps[presents] == nil {
+		p := r.registry.cachedPage(r.host, r.current.Address, presents)
+		r.steps[presents] = encodeClassroomMessage(classroomHeader{Revision: r.current.Revision}, p)
+		if !presents {
+			r.resendAfterSearch(p)
+		}
+	}
+	return r.steps[presents]
+}
+
+// sendStep sends the room's current step to a page. A page that may not see the step gets only its revision.
+func (r *classroom) sendStep(s *Seat) {
+	if !s.maySee(r.current.Address) {
+		s.Steps.Put(encodeClassroomMessage(classroomHeader{Revision: r.current.Revision}, Page{}))
+		return
+	}
+	s.Steps.Put(r.stepMessage(r.seats[s]))
+}
+
+// advanceToAddress shows the address of a presenter to everybody in the room.
+func (r *classroom) advanceToAddress(by *Seat, address string) {
+	now := r.current
+	before := r.current.Address
+	now.Revision++
+	now.Address = address
+	now.Ends = time.Now().Add(classroomTTL)
+	if err := r.commitState(now); err != nil {
+		if !r.catchUpOnConflict(err) {
+			r.registry.log.Error("a step is not shared", "err", err)
+			by.Steps.Put(encodeClassroomMessage(classroomHeader{Revision: r.current.Revision, Away: true}, Page{}))
+		}
+		return
+	}
+	r.host = by.visitor.Host
+	r.remoteAddr = by.visitor.RemoteAddr
+	r.broadcastStep(before, by)
+	by.Steps.Put(encodeClassroomMessage(classroomHeader{Revision: r.current.Revision, Own: true}, Page{}))
+}
+
+// broadcastStep sends the new step to every page except by, which shows it already.
+func (r *classroom) broadcastStep(before string, by *Seat) {
+	clear(r.steps)
+	r.cancelSearch()
+	r.selectBallots(before)
+	for s := range r.seats {
+		if s != by {
+			r.sendStep(s)
+			r.sendVotes(s)
+		}
+	}
+	r.scheduleCount()
+}
+
+// commitState changes the state of the room. A shared store is written first, because it decides
+// between servers. A local store is written in the background, so nobody waits for the disk; a
+// crash can then lose the last step.
+func (r *classroom) commitState(now store.Classroom) (err error) {
+	if r.registry.store.Shared() {
+		if now, err = r.registry.store.PutClassroom(r.code, now); err == nil {
+			r.setCurrent(now)
+		}
+		return err
+	}
+	r.setCurrent(now)
+	if !r.saving.Swap(true) {
+		r.registry.owners.Go(func() {
+			if err := r.save(); err != nil {
+				r.registry.log.Error("a room is not stored; it lasts as long as somebody is in it", "err", err)
+			}
+		})
+	}
+	return nil
+}
+
+func (r *classroom) setCurrent(now store.Classroom) {
+	r.current = now
+	r.snapshot.Store(&now)
+}
+
+// save stores the newest state of the room.
+func (r *classroom) save() error {
+	r.writing.Lock()
+	defer r.writing.Unlock()
+	r.saving.Store(false) // what changes from now on has to be stored again
+	stored, err := r.registry.store.PutClassroom(r.code, r.snapshot.Load().Onto(r.stored))
+	if err == nil {
+		r.stored = stored
+	}
+	return err
+}
+
+// catchUpOnConflict reports whether a write failed because another server was faster, and then
+// loads that server's state.
+func (r *classroom) catchUpOnConflict(refused error) bool {
+	if !errors.Is(refused, store.ErrChanged) {
+		return false
+	}
+	if now, err := r.registry.store.Classroom(r.code); err == nil {
+		r.applyRemote(now)
+	}
+	return true
+}

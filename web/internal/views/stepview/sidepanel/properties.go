@@ -1,0 +1,177 @@
+package sidepanel
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/report/fix"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+	"interleave/web/internal/searches"
+	"interleave/web/internal/steprun"
+)
+
+// propertyList holds the status of each rule in one run.
+type propertyList struct {
+	heading    string // how many are broken
+	properties []property
+}
+
+func newPropertyLists(runs []*steprun.Run) []propertyList {
+	var all []propertyList
+	for _, run := range runs {
+		list := propertyList{heading: propertiesHeading(run)}
+		task := run.Challenge()
+		if task.IsTask() {
+			list.heading = "The property to violate"
+		}
+		for i, v := range run.Trace().Steps[run.Addr().Step].Verdicts {
+			if task.IsTask() && v.Property != task.Property {
+				continue
+			}
+			r := newProperty(run, i)
+			r.Title = v.Title
+			if r.Step >= 0 {
+				r.link = run.StepLink(r.Step)
+			}
+			list.properties = append(list.properties, r)
+		}
+		all = append(all, list)
+	}
+	return all
+}
+
+// propertiesHeading returns a heading such as "1 of 3 properties violated", for the step shown. In a comparison
+// it begins with the run's caption.
+func propertiesHeading(r *steprun.Run) string {
+	now := len(r.Analysis().Violations(r.Addr().Step))
+	count := sentences.Properties(now, len(r.Trace().Steps[r.Addr().Step].Verdicts))
+	if earlier := countEarlierViolations(r); now == 0 && earlier > 0 {
+		count = fmt.Sprintf("No property violated now; %d earlier", earlier)
+	}
+	if r.Caption() == "" {
+		return count
+	}
+	return sentences.Capitalize(r.Caption()) + ": " + sentences.Uncapitalize(count)
+}
+
+// countEarlierViolations returns how many promised properties a step before the one shown violates.
+func countEarlierViolations(r *steprun.Run) (count int) {
+	if first := r.FirstViolationStep(); first < 0 || first >= r.Addr().Step {
+		return 0
+	}
+	for i := range r.Trace().Steps[0].Verdicts {
+		if slices.ContainsFunc(r.Trace().Steps[:r.Addr().Step], func(s engine.Step) bool { return s.Verdicts[i].Defect() }) {
+			count++
+		}
+	}
+	return count
+}
+
+// property is an entry of the list of rules: the status of a property at the step shown.
+type property struct {
+	Title      string
+	Tone       fix.Tone
+	Mark, Word string
+	Reason     string
+	When       string // "first violated at step 15"
+	Step       int    // the step that When leads to, or -1
+	link       page.Link
+	Never      string // the URL of a run that breaks this liveness rule; empty if none is known
+}
+
+var propertiesByOutcome = map[engine.Outcome]property{
+	engine.Holds:      {Mark: "✓", Tone: fix.Good, Word: "holds"},
+	engine.Broken:     {Mark: "✕", Tone: fix.Bad, Word: "violated"},
+	engine.Reached:    {Mark: "✓", Tone: fix.Good, Word: "reached", When: "it has happened"},
+	engine.NotReached: {Mark: "·", Tone: fix.Neutral, Word: "not reached yet", When: "it has not happened yet"},
+	engine.Unknown:    {Mark: "?", Tone: fix.Neutral, Word: "unknown while stepping"},
+}
+
+// newProperty returns the status of the setup's i-th property at the step shown.
+func newProperty(run *steprun.Run, i int) property {
+	v := run.Trace().Steps[run.Addr().Step].Verdicts[i]
+	if run.Addr().Scenario.ViolatesAction && v.Outcome != engine.Broken {
+		// JSON has an action property as a liveness property, but the checker has passed each step before the last.
+		v.Kind = engine.KindAlways
+		v.Outcome = engine.Holds
+		v.Reason = ""
+	}
+	r := propertiesByOutcome[v.Outcome]
+	r.Step = -1
+	if v.Inapplicable != "" { // its title says why
+		return property{Mark: "–", Tone: fix.Neutral, Word: "does not apply", Step: -1}
+	}
+	if v.Kind == engine.KindReachable {
+		return r
+	}
+	r.Reason = v.Reason
+	if v.Optional && v.Outcome == engine.Broken {
+		r.Mark = "○"
+		r.Tone = fix.Neutral
+		r.Word = "false, but not required"
+		r.When = "False here, but this version is not required to satisfy it."
+		return r
+	}
+	if v.Outcome == engine.Broken && run.Offers(steprun.WithResult) && run.OwnExtendedRun().IsCause(v.Property) {
+		r.Mark = fix.Warning.Mark()
+		r.Tone = fix.Warning
+		r.Word = "violated, which is a latent defect"
+	}
+	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
+		addLivenessResult(run, v.Property, &r)
+	}
+	n := firstViolationStep(run, i)
+	if n < 0 {
+		return r
+	}
+	if first, _ := run.Timeline().Loop(); first > 0 || run.Addr().Scenario.MayLackViolation() {
+		return r // no single step of the file is to blame
+	}
+	switch {
+	case n == run.Addr().Step:
+		r.When = "violated by this step"
+	case n < run.Addr().Step:
+		r.When = fmt.Sprintf("◂ first violated at step %d", n)
+		r.Step = n
+	default:
+		r.When = fmt.Sprintf("first violated at step %d ▸", n)
+		r.Step = n
+	}
+	return r
+}
+
+// firstViolationStep returns the first step at which rule i is broken, or -1.
+func firstViolationStep(r *steprun.Run, i int) int {
+	if !r.Addr().Scenario.Origin.CanBranch() { // a trace has one rule, and may be very long
+		return r.FirstViolationStep()
+	}
+	return slices.IndexFunc(r.Trace().Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })
+}
+
+// addLivenessResult records in r what the newest search of run's setup has found about a liveness property.
+// Without a result, r says that only a search can tell.
+func addLivenessResult(run *steprun.Run, property string, r *property) {
+	r.Reason = "This is a liveness property, so only a search of every interleaving can confirm it."
+	found := run.Searches().Latest(run.Setup())
+	switch a, _ := found.Result.Answer(property); a.Verdict {
+	case engine.Holds:
+		*r = propertiesByOutcome[engine.Holds]
+		r.Step = -1
+		r.When = withEarlierSearchNote(found, found.Result.Sentence(a))
+	case engine.Broken:
+		r.Reason = withEarlierSearchNote(found, "This liveness property is violated in some interleavings")
+		r.Never = run.Places().Href(address.Of(run.Addr().Scenario, run.Setup(), a.Schedule).At(0))
+	}
+}
+
+// withEarlierSearchNote returns sentence, followed by "(from an earlier search)" if f was stored
+// with the report, and not computed by this server.
+func withEarlierSearchNote(f searches.Status, sentence string) string {
+	if f.IsStored {
+		return sentence + " (" + page.Earlier + ")"
+	}
+	return sentence
+}

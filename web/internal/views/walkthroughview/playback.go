@@ -1,0 +1,142 @@
+package walkthroughview
+
+import (
+	"slices"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/address"
+)
+
+// A playback is a range of steps that the stage plays while the chapter's text stays the same. The address of a
+// step in the middle of it has Way set.
+type playback struct {
+	from, to   int  // the steps where it begins and ends; equal if there is nothing to play
+	showsStart bool // playback begins by showing step from, which the reader has not seen
+	isOptional bool // it plays only when the reader asks
+}
+
+// playbackRange returns the steps that lead to the part shown: from the reader's turn, or from the previous chapter.
+// The chapter after the opening failure plays from the start. A good run and a summary play their steps only if the
+// reader asks.
+func (l shownChapter) playbackRange() playback {
+	if l.isReaderNote() {
+		return l.notePlayback()
+	}
+	part := l.shownPart()
+	end := part.At.Step
+	none := playback{from: end, to: end}
+	if t := l.shownTrial(); t != nil {
+		return playback{from: t.From, to: end, showsStart: true}
+	}
+	if l.votedTrial() != nil {
+		return none
+	}
+	if d := l.chosenDetour(); d != nil {
+		return playback{from: d.From, to: end, showsStart: !l.showsHarmlessOrder()}
+	}
+	if l.isTurnDone() && l.Move != nil && l.Move.IsFlip() {
+		flipped := l.Move.At
+		if flipped.Setup != part.At.Setup || flipped.Step > end {
+			return none
+		}
+		if !slices.Equal(flipped.Schedule[:flipped.Step], part.At.Schedule[:flipped.Step]) {
+			return none
+		}
+		return playback{from: flipped.Step, to: end, showsStart: true}
+	}
+	previous := l.Before
+	if !l.isTurnDone() {
+		if l.Summary || l.showsVersus() || l.isGoodRun() {
+			return playback{to: end, isOptional: true}
+		}
+		if l.index == 0 {
+			return none
+		}
+		previous = l.version.Chapters[l.index-1].Shown
+	}
+	if step, fresh, back := part.Since(previous); !fresh && !back {
+		return playback{from: step, to: end}
+	}
+	if l.index == 1 && l.beginsWithFailure() && !l.isTurnDone() { // after the opening failure, the lesson starts over from step 0
+		return playback{to: end, showsStart: true}
+	}
+	return none
+}
+
+// playbackAttrs returns the attributes that make the script play the steps from first to the end of
+// the playback, or nil if there are none.
+func (l shownChapter) playbackAttrs(first int) templ.Attributes {
+	w := l.playbackRange()
+	if first >= w.to {
+		return nil
+	}
+	return templ.Attributes{"data-first": first, "data-last": w.to, "data-end": l.addressURL(l.addressAfterPlayback())}
+}
+
+// playButtonAttrs returns the playback attributes of Play and Replay. They also name the next key event, or else the
+// last step, at which the script stops if the reader asks for less motion.
+func (l shownChapter) playButtonAttrs(first int) templ.Attributes {
+	attrs := l.playbackAttrs(first)
+	if attrs == nil {
+		return nil
+	}
+	w := l.playbackRange()
+	run := l.shownPart().Trace()
+	attrs["data-next-key-event"] = w.to
+	for step := max(first, w.from+1); step < min(w.to, run.Len()); step++ {
+		if run.KeyEvent(step).Name != "" {
+			attrs["data-next-key-event"] = step
+			break
+		}
+	}
+	return attrs
+}
+
+// playbackAttrsFor returns the attributes with which a control plays the steps that lead to another
+// address of the walkthrough, or nil if none should play.
+func (l shownChapter) playbackAttrsFor(at address.Chapter) templ.Attributes {
+	next := l.newShownChapter(l.whole, at)
+	w := next.playbackRange()
+	isSameChapter := next.Name == l.Name
+	if w.isOptional || isSameChapter && next.isTurnPending() {
+		return nil
+	}
+	toHarmlessOrder := next.showsHarmlessOrder() && l.isTurnDone()
+	toFailingOrder := l.showsHarmlessOrder() && next.isTurnDone()
+	switchesOrder := isSameChapter && (toHarmlessOrder || toFailingOrder)
+	if w.showsStart || switchesOrder {
+		return next.playbackAttrs(w.from)
+	}
+	return next.playbackAttrs(w.from + 1)
+}
+
+// nextButtonAttrs returns the playback attributes of the main button. It plays nothing if it only
+// skips to the end of the current playback.
+func (l shownChapter) nextButtonAttrs(at address.Chapter) templ.Attributes {
+	if at == l.addressAfterPlayback() {
+		return nil
+	}
+	return l.playbackAttrsFor(at)
+}
+
+// addressAfterPlayback returns the chapter's address once its steps have played.
+func (l shownChapter) addressAfterPlayback() address.Chapter {
+	at := l.at
+	at.HasStep = false
+	at.Step = 0
+	return at
+}
+
+// addressAtPlaybackStep returns the address that shows one step of the playback.
+func (l shownChapter) addressAtPlaybackStep(step int) address.Chapter {
+	at := l.addressAfterPlayback()
+	if step < l.playbackRange().to {
+		at.HasStep = true
+		at.Step = step
+		if l.chosenDetour() == nil && at.Guess != ownOrderGuess && !l.revealsVote() {
+			at.Guess = ""
+		}
+	}
+	return at
+}

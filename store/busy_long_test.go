@@ -22,7 +22,7 @@ func TestBusyKey(t *testing.T) {
 
 	first, err := s.PutClassroom("abcdefgh", store.Classroom{Address: "/s/1", Ends: time.Now().Add(time.Hour)})
 	if err != nil {
-		t.Fatalf("creating a room: %v", err)
+		t.Fatalf("creating a classroom: %v", err)
 	}
 	if _, err := s.PutClassroom("abcdefgh", first); err != nil {
 		t.Fatalf("replacing the current version: %v", err)
@@ -33,7 +33,7 @@ func TestBusyKey(t *testing.T) {
 	s.SetNow(func() time.Time { return first.Ends.AddDate(1, 0, 0) })
 	must(t, s.ForgetClassrooms())
 	if left := s.Keys("r/"); len(left) != 0 {
-		t.Errorf("a year after the room has ended, the store has %v, want no key of a room", left)
+		t.Errorf("a year after the classroom has ended, the store has %v, want no key of a classroom", left)
 	}
 }
 

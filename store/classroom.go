@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// These errors mean that a code leads to no room.
+// These errors mean that a code leads to no classroom.
 var (
 	ErrNoClassroom    = errors.New("there is no such room")
 	ErrClassroomEnded = errors.New("the room has ended")
@@ -28,11 +28,11 @@ type Classroom struct {
 
 	Dismissed bool `json:"dismissed,omitzero"` // the presenter has ended the class, and can resume it until Ends
 
-	version uint64 // of the stored record that this room was read from; 0 for a new room
+	version uint64 // of the stored record that this classroom was read from; 0 for a new classroom
 }
 
-// A room is stored under the hash of its code, so the file reveals no code.
-// An empty record marks an ended room for keepEnded.
+// A classroom is stored under the hash of its code, so the file reveals no code.
+// An empty record marks an ended classroom for keepEnded.
 const (
 	classroomKeys = "r/"
 	keepEnded     = 30 * 24 * time.Hour
@@ -43,7 +43,7 @@ func classroomKey(code string) string {
 	return classroomKeys + hex.EncodeToString(sum[:16])
 }
 
-// Classroom returns the room that has a code. The errors are ErrNoClassroom and ErrClassroomEnded, and others when
+// Classroom returns the classroom that has a code. The errors are ErrNoClassroom and ErrClassroomEnded, and others when
 // the store cannot be read.
 func (s *Store) Classroom(code string) (Classroom, error) {
 	e, found, err := s.records.get(classroomKey(code))
@@ -53,8 +53,8 @@ func (s *Store) Classroom(code string) (Classroom, error) {
 	return e.decodeClassroom(found, s.now())
 }
 
-// PutClassroom stores a new room, or replaces the stored version from which r was read. It returns the room with
-// its new version. If there is no error, the room is stored durably. ErrChanged means that another server has
+// PutClassroom stores a new classroom, or replaces the stored version from which r was read. It returns the classroom
+// with its new version. If there is no error, the classroom is stored durably. ErrChanged means that another server has
 // stored another version.
 func (s *Store) PutClassroom(code string, r Classroom) (Classroom, error) {
 	body, err := json.Marshal(r)
@@ -68,16 +68,16 @@ func (s *Store) PutClassroom(code string, r Classroom) (Classroom, error) {
 	return r, err
 }
 
-// Onto returns r with the version of stored, so that PutClassroom replaces the stored room with r.
+// Onto returns r with the version of stored, so that PutClassroom replaces the stored classroom with r.
 func (r Classroom) Onto(stored Classroom) Classroom {
 	r.version = stored.version
 	return r
 }
 
-// Newer reports whether a shared store received r after the other room.
+// Newer reports whether a shared store received r after the other classroom.
 func (r Classroom) Newer(than Classroom) bool { return r.version > than.version }
 
-// WatchClassroom calls changed, from one goroutine, with each state of a room that a server stores,
+// WatchClassroom calls changed, from one goroutine, with each state of a classroom that a server stores,
 // until stop is called. A store that is not shared never calls it.
 func (s *Store) WatchClassroom(code string, changed func(Classroom)) (stop func()) {
 	return s.records.watch(classroomKey(code), func(e envelope) {
@@ -87,18 +87,18 @@ func (s *Store) WatchClassroom(code string, changed func(Classroom)) (stop func(
 	})
 }
 
-// TellClassroom sends a message to the servers that have somebody in a room. The message may be lost.
+// TellClassroom sends a message to the servers that have somebody in a classroom. The message may be lost.
 func (s *Store) TellClassroom(code string, text []byte) error {
 	return s.records.publish(classroomKey(code), text)
 }
 
-// HearClassroom calls heard with each message that a server, including this one, sends about a room,
+// HearClassroom calls heard with each message that a server, including this one, sends about a classroom,
 // until stop is called.
 func (s *Store) HearClassroom(code string, heard func(text []byte)) (stop func()) {
 	return s.records.subscribe(classroomKey(code), heard)
 }
 
-// ForgetClassrooms erases the content of each room that has ended, and leaves an empty record in its place. After
+// ForgetClassrooms erases the content of each classroom that has ended, and leaves an empty record in its place. After
 // keepEnded it deletes that record too.
 func (s *Store) ForgetClassrooms() error {
 	classrooms, err := s.records.recordsWithPrefix(classroomKeys)
@@ -121,7 +121,7 @@ func (s *Store) ForgetClassrooms() error {
 	return err
 }
 
-// decodeClassroom returns the room that is stored in the envelope, or ErrNoClassroom or ErrClassroomEnded.
+// decodeClassroom returns the classroom that is stored in the envelope, or ErrNoClassroom or ErrClassroomEnded.
 func (e envelope) decodeClassroom(found bool, now time.Time) (r Classroom, err error) {
 	switch {
 	case !found || e.isClassroomForgotten(now):
@@ -137,12 +137,12 @@ func (e envelope) decodeClassroom(found bool, now time.Time) (r Classroom, err e
 	return r, nil
 }
 
-// classroomTombstone returns the empty record that stands for an ended room.
+// classroomTombstone returns the empty record that stands for an ended classroom.
 func (e envelope) classroomTombstone() envelope {
 	return envelope{expires: e.expires + int64(keepEnded/time.Second), version: e.version}
 }
 
-// isClassroomForgotten reports whether even the tombstone of a room has expired.
+// isClassroomForgotten reports whether even the tombstone of a classroom has expired.
 func (e envelope) isClassroomForgotten(now time.Time) bool {
 	if e.body != "" {
 		e = e.classroomTombstone()

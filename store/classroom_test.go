@@ -11,8 +11,8 @@ import (
 	"interleave/store"
 )
 
-// A room survives a restart. Once it has ended, the store reports that for 30 days. After a
-// compaction, the file contains neither the room's code nor the address that it showed.
+// A classroom survives a restart. Once it has ended, the store reports that for 30 days. After a
+// compaction, the file contains neither the classroom's code nor the address that it showed.
 func TestClassroom(t *testing.T) {
 	dir := t.TempDir()
 	now := time.Now()
@@ -27,7 +27,7 @@ func TestClassroom(t *testing.T) {
 	want := func(wantErr error) {
 		t.Helper()
 		if r, err := s.Classroom("abcdefgh"); !errors.Is(err, wantErr) || err == nil && r.Revision != 2 {
-			t.Errorf("the room is %+v, %v; want revision 2, %v", r, err, wantErr)
+			t.Errorf("the classroom is %+v, %v; want revision 2, %v", r, err, wantErr)
 		}
 	}
 	want(store.ErrNoClassroom)
@@ -49,7 +49,7 @@ func TestClassroom(t *testing.T) {
 		t.Fatal(err)
 	}
 	if now := s.Live(); now >= before {
-		t.Errorf("the store holds %d bytes, and %d when the room is forgotten, want fewer", before, now)
+		t.Errorf("the store holds %d bytes, and %d when the classroom is forgotten, want fewer", before, now)
 	}
 	want(store.ErrClassroomEnded)
 	if _, err := s.PutClassroom("bcdefghj", store.Classroom{Address: "/s/shown", Ends: now}); err != nil { // which nobody forgets
@@ -65,7 +65,7 @@ func TestClassroom(t *testing.T) {
 	}
 	for _, secret := range []string{"abcdefgh", "/s/shown"} {
 		if bytes.Contains(file, []byte(secret)) {
-			t.Errorf("the file still contains %s, want it gone with the room", secret)
+			t.Errorf("the file still contains %s, want it gone with the classroom", secret)
 		}
 	}
 	now = now.Add(30 * 24 * time.Hour)

@@ -24,7 +24,7 @@ func connect(t testing.TB, url string) *store.Store {
 	return s
 }
 
-// Two servers on one NATS store see each other's links and rooms, and a room's messages reach its
+// Two servers on one NATS store see each other's links and classrooms, and a classroom's messages reach its
 // listeners.
 func TestServersShare(t *testing.T) {
 	url := storetest.Start(t).URL
@@ -41,7 +41,7 @@ func TestServersShare(t *testing.T) {
 	defer there.WatchClassroom("abcdefgh", func(r store.Classroom) { changed <- r })()
 	defer there.HearClassroom("abcdefgh", func(text []byte) { told <- string(text) })()
 	if diff := cmp.Diff(r.Address, (<-changed).Address); diff != "" {
-		t.Errorf("address of the existing room mismatch (-want +got):\n%s", diff)
+		t.Errorf("address of the existing classroom mismatch (-want +got):\n%s", diff)
 	}
 	r.Revision = 2
 	r.Address = "/s/2"
@@ -71,7 +71,7 @@ func TestAway(t *testing.T) {
 		t.Errorf("a link is stored without a server: %v", err)
 	}
 	if _, err := s.Classroom("abcdefgh"); !errors.Is(err, store.ErrAway) {
-		t.Errorf("a room is read without a server: %v", err)
+		t.Errorf("a classroom is read without a server: %v", err)
 	}
 	server.Again()
 	for {

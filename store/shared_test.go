@@ -46,7 +46,7 @@ func testKeepsLinks(t *testing.T, open func() *store.Store) {
 	wantLink(t, s, other, store.Link{Address: l.Address}, nil)
 }
 
-// Only a caller who has the latest version of a room can change it. A room survives a restart, and
+// Only a caller who has the latest version of a classroom can change it. A classroom survives a restart, and
 // after its end the store remembers only that it existed.
 func TestKeepsClassrooms(t *testing.T) { testKeepsClassrooms(t, inFolder(t)) }
 
@@ -58,7 +58,7 @@ func testKeepsClassrooms(t *testing.T, open func() *store.Store) {
 		t.Helper()
 		r, err := s.PutClassroom(code, r)
 		if !errors.Is(err, want) {
-			t.Errorf("a room of revision %d is stored with %v, want %v", r.Revision, err, want)
+			t.Errorf("a classroom of revision %d is stored with %v, want %v", r.Revision, err, want)
 		}
 		return r
 	}
@@ -73,7 +73,7 @@ func testKeepsClassrooms(t *testing.T, open func() *store.Store) {
 	s = open()
 	got, err := s.Classroom(code)
 	if err != nil || got != second {
-		t.Errorf("after a restart the room is %+v, %v; want %+v", got, err, second)
+		t.Errorf("after a restart the classroom is %+v, %v; want %+v", got, err, second)
 	}
 	got.Revision = 3
 	putClassroom(got, nil)
@@ -91,12 +91,12 @@ func testKeepsClassrooms(t *testing.T, open func() *store.Store) {
 			t.Error(err)
 		}
 		if got, err := s.Classroom(code); !errors.Is(err, c.want) {
-			t.Errorf("%v later the room is %+v, %v; want %v", c.at.Sub(now), got, err, c.want)
+			t.Errorf("%v later the classroom is %+v, %v; want %v", c.at.Sub(now), got, err, c.want)
 		}
 	}
 	if s.Shared() { // a file forgets when it is rewritten
 		if left := s.Keys("r/"); len(left) > 0 {
-			t.Errorf("%v is left of the room, want no key", left)
+			t.Errorf("%v is left of the classroom, want no key", left)
 		}
 	}
 }

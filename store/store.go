@@ -1,4 +1,4 @@
-// Package store keeps short links and rooms (classes), either in one file of a folder or in a NATS bucket
+// Package store keeps short links and classrooms, either in one file of a folder or in a NATS bucket
 // that many servers share. In a folder, every acknowledged write survives a crash, and a damaged record is
 // never shown.
 package store

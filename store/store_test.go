@@ -221,7 +221,7 @@ func BenchmarkLink(b *testing.B) {
 	}
 }
 
-// A full store refuses new links and rooms with ErrFull, and keeps its earlier links.
+// A full store refuses new links and classrooms with ErrFull, and keeps its earlier links.
 func TestFull(t *testing.T) {
 	s := open(t, t.TempDir())
 	code := put(t, s, numbered(1))
@@ -230,7 +230,7 @@ func TestFull(t *testing.T) {
 		t.Errorf("one more link gives %v, want %v", err, store.ErrFull)
 	}
 	if _, err := s.PutClassroom("abcdefgh", store.Classroom{Revision: 1, Address: "/s/hdds-17458", Ends: year2100}); !errors.Is(err, store.ErrFull) {
-		t.Errorf("a room gives %v, want %v", err, store.ErrFull)
+		t.Errorf("a classroom gives %v, want %v", err, store.ErrFull)
 	}
 	wantLink(t, s, code, numbered(1), nil)
 }

@@ -16,7 +16,7 @@ import (
 	"interleave/store"
 )
 
-// turn is an attempt to put one state of a room in the place of another.
+// turn is an attempt to put one state of a classroom in the place of another.
 type turn struct{ from, to string }
 
 // How a turn ended, for who made it.
@@ -26,7 +26,7 @@ const (
 	unknown // the store was away: it may be stored, at any later time
 )
 
-// register is what a room must be like to servers that compare and set it: as if they did
+// register is what a classroom must be like to servers that compare and set it: as if they did
 // so one after the other.
 var register = (&porcupine.NondeterministicModel{
 	Init: func() []any { return []any{""} },
@@ -44,7 +44,7 @@ var register = (&porcupine.NondeterministicModel{
 	},
 }).ToModel()
 
-// contest is what several servers have done to a room.
+// contest is what several servers have done to a classroom.
 type contest struct {
 	mu    sync.Mutex
 	began time.Time
@@ -54,7 +54,7 @@ type contest struct {
 
 func (h *contest) now() int64 { return int64(time.Since(h.began)) }
 
-// turns changes a room as it reads it, until something has happened, and then some times more.
+// turns changes a classroom as it reads it, until something has happened, and then some times more.
 // While the store is away nothing counts: without a leader all would be over at once.
 func (h *contest) turns(s *store.Store, client, more int, happened <-chan struct{}) error {
 	end := time.Now().Add(time.Minute)
@@ -114,7 +114,7 @@ func (h *contest) describe(info porcupine.LinearizationInfo) string {
 	return strings.Join(lines, "\n")
 }
 
-// race has servers change a room side by side, while something happens, and checks what
+// race has servers change a classroom side by side, while something happens, and checks what
 // came of it.
 func race(t *testing.T, stores []*store.Store, more int, meanwhile func()) *contest {
 	t.Helper()
@@ -142,7 +142,7 @@ func race(t *testing.T, stores []*store.Store, more int, meanwhile func()) *cont
 	return h
 }
 
-// Concurrent changes of a room are linearizable: a change succeeds only if it is based on the
+// Concurrent changes of a classroom are linearizable: a change succeeds only if it is based on the
 // latest version.
 func TestTurns(t *testing.T) { testTurns(t, inFolder(t)) }
 

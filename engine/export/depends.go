@@ -40,7 +40,7 @@ func findDependencies(out *output, t engine.Trace) [][]int {
 }
 
 // describeStepEffect returns a text that identifies what step n does: why it did not happen, the
-// values that it changes, and the rules that it breaks or mends.
+// values that it changes, and the properties that it violates or restores.
 func describeStepEffect(t engine.Trace, n int) string {
 	var b strings.Builder
 	b.WriteString(t.Steps[n].Reason)

@@ -15,7 +15,7 @@ import (
 	"interleave/engine/teach/notes"
 )
 
-// pieceStarts are the tags before which the markup of a stage is cut. Pieces repeat from step to
+// pieceStarts are the tags before which the markup of a diagram is cut. Pieces repeat from step to
 // step, and between replicas, so the page stores each only once.
 var pieceStarts = []string{
 	`<div class="node`,
@@ -62,7 +62,7 @@ type frameDrawer struct {
 	annotator *diagram.Annotator
 }
 
-// commentaryAt returns the run's narrative at a step.
+// commentaryAt returns the run's commentary at a step.
 func (fr frameDrawer) commentaryAt(step int) commentary.Commentary {
 	fr.told.Step = step
 	return fr.told

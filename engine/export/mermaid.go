@@ -15,7 +15,7 @@ import (
 const maxMermaidBytes = 50_000 - 1000
 
 // formatMermaid writes a run as a sequence diagram, with a note for each event, an arrow for each
-// message, and a red box for what a step breaks.
+// message, and a red box for the properties that a step violates.
 func formatMermaid(r *replayedRun) string {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
@@ -84,7 +84,7 @@ func (r *replayedRun) mermaidPassage(p engine.Passage, ids map[string]string) st
 }
 
 // keepProblemRemarks keeps only the remarks about problems. It deletes the remarks on properties that hold again,
-// were reached or are not promised.
+// were reached or are optional.
 func keepProblemRemarks(all []string) []string {
 	return slices.DeleteFunc(all, func(r string) bool { return strings.HasPrefix(r, "✓") || strings.HasPrefix(r, "○") })
 }

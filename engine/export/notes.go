@@ -92,7 +92,7 @@ type judgedNote struct {
 	Verdict string
 
 	frameDrawer
-	id   string // of its stage
+	id   string // of its diagram
 	from int    // the last step that its run shares with the note before
 }
 

@@ -174,7 +174,7 @@ func TestLegendOfNotesHasOnlyWhatTheyUse(t *testing.T) {
 	start := legendAt("k=0&p=report")
 	failure := legendAt(noteSteps[1])
 	if strings.Contains(start, "harm") || !strings.Contains(failure, "harm") || strings.Contains(failure, "corrupt") {
-		t.Errorf("the legend is %s at the start and %s at the failure, want harm only at the failure, without corrupt", start, failure)
+		t.Errorf("the legend is %s at the start and %s at the failure, want the failure's sign only at the failure, without corrupt", start, failure)
 	}
 }
 
@@ -185,7 +185,7 @@ func TestNoteAnnouncesConvergence(t *testing.T) {
 	}
 }
 
-// notedReport is shared, because the first stage of a scenario surveys all its presets.
+// notedReport is shared, because the first diagram of a scenario surveys all its presets.
 var notedReport = sync.OnceValue(hdds17458.Scenario)
 
 func TestSavedNoteOutlinesItsPlace(t *testing.T) {

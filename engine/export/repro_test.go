@@ -75,7 +75,7 @@ func TestRepro(t *testing.T) {
 	})
 }
 
-// about is the first step that breaks what the preset "report" is about, and how.
+// about returns the first step that violates the property that the preset "report" is about, and how.
 func about(a address.Address, trace engine.Trace) (int, string) {
 	for _, p := range a.Scenario.Presets {
 		for n := 1; n <= trace.Len() && p.Name == "report"; n++ {

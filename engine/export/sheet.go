@@ -34,7 +34,7 @@ type sheetStep struct {
 	n       int
 	code    string
 	says    string
-	remarks []string // what it broke, or why it did not happen
+	remarks []string // the properties that it violated, or why it did not happen
 }
 
 // size returns the bytes of the step's words.

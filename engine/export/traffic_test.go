@@ -170,7 +170,7 @@ func (r netRun) checkPages(t *testing.T, s *engine.Scenario, trace engine.Trace)
 			want += "; " + h.to + " → client: ack"
 		}
 		if !strings.Contains(html.String(), ">"+want+"</p>") {
-			t.Errorf("the stage of step %d lacks %q", h.step, want)
+			t.Errorf("the diagram of step %d lacks %q", h.step, want)
 		}
 		line := regexp.MustCompile(fmt.Sprintf(`^%s to %s: .*\b%s\b.* ?\(%s\)$`, h.from, h.to, h.name, fate))
 		if lines := s.Details(trace, h.step); !slices.ContainsFunc(lines, line.MatchString) {

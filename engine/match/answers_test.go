@@ -11,8 +11,8 @@ import (
 	"interleave/engine/symptom"
 )
 
-// TestAnswersOfRuns holds the answers against the models' rules, for presets and random runs. "bug"
-// needs a run that breaks the rule of the report, and such a run does not get "no-sign".
+// TestAnswersOfRuns compares the answers with the models' properties, for presets and random runs. "bug"
+// needs a run that violates the property of the report, and such a run does not get "no-sign".
 func TestAnswersOfRuns(t *testing.T) {
 	for _, c := range []struct{ report, version, property string }{
 		{"17458", "shipped", "agreement"}, {"16832", "shipped", "no-unhandled-error"}, {"16804", "shipped", "no-lost-command"},
@@ -48,7 +48,7 @@ func TestAnswersOfRuns(t *testing.T) {
 			}
 		}
 		if failing == 0 {
-			t.Errorf("%s: no harmful run wrote a log", s.ID)
+			t.Errorf("%s: no failing run wrote a log", s.ID)
 		}
 	}
 }

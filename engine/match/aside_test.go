@@ -59,7 +59,7 @@ func TestUnexplainedFailure(t *testing.T) {
 		t.Fatalf("the diagnosis is %q, want %q", f.Diagnosis.Answer, symptom.Bug)
 	}
 	if f.Limit != match.NoLimit {
-		t.Fatalf("the search stopped at the bound %q, want a complete search", f.Limit)
+		t.Fatalf("the search stopped at the limit %q, want a complete search", f.Limit)
 	}
 	if len(f.Stops) != 1 {
 		t.Fatalf("got the stops %+v, want exactly one", f.Stops)
@@ -80,16 +80,16 @@ func TestStopped(t *testing.T) {
 		match.StateLimit: lines.Best(t.Context(), []engine.Setup{s.Default()}, match.Limits{States: 5, Places: 1000}),
 	} {
 		if f.Verdict() != match.Unknown {
-			t.Fatalf("bound %s: the verdict is %s, want %s", bound, f.Verdict(), match.Unknown)
+			t.Fatalf("limit %s: the verdict is %s, want %s", bound, f.Verdict(), match.Unknown)
 		}
 		if f.Diagnosis.Answer != "" {
-			t.Fatalf("bound %s: the diagnosis is %q, want none", bound, f.Diagnosis.Answer)
+			t.Fatalf("limit %s: the diagnosis is %q, want none", bound, f.Diagnosis.Answer)
 		}
 		if f.Limit != bound {
-			t.Fatalf("the search stopped at the bound %q, want %q", f.Limit, bound)
+			t.Fatalf("the search stopped at the limit %q, want %q", f.Limit, bound)
 		}
 		if len(f.Stops[0].Next) == 0 {
-			t.Fatalf("bound %s: the first stop names no unexplained line, want at least one", bound)
+			t.Fatalf("limit %s: the first stop names no unexplained line, want at least one", bound)
 		}
 		said := f.Headline() + f.Answer() + f.Stops[0].Sentence() + f.Stops[0].Next[0].Why[0]
 		if strings.Contains(strings.ToLower(said), "no run") {

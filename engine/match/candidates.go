@@ -51,7 +51,7 @@ func (c *bestSchedules) hasOneSchedule() bool {
 	return len(c.next[n]) == 0
 }
 
-// judgeProperties returns for each invariant whether none, some or all of the schedules violate it. way is the
+// judgeProperties returns for each invariant whether none, some or all of the schedules violate it. path is the
 // schedule that is shown.
 func (c *bestSchedules) judgeProperties(path []int32) []Judged {
 	machine := c.states.machine
@@ -95,7 +95,7 @@ func (c *bestSchedules) judgeProperties(path []int32) []Judged {
 	return all
 }
 
-// pathAvoiding returns a shortest path to an end through no place for which breaks is true, or nil
+// pathAvoiding returns a shortest path to an end through no place for which violates is true, or nil
 // if there is none.
 func (c *bestSchedules) pathAvoiding(violates func(int32) bool) []int32 {
 	if violates(0) {
@@ -104,7 +104,7 @@ func (c *bestSchedules) pathAvoiding(violates func(int32) bool) []int32 {
 	return c.shortestPath(0, func(n int32) bool { return !violates(n) }, c.isEnd)
 }
 
-// pathThrough returns a short path to an end through a place for which breaks is true, or nil if
+// pathThrough returns a short path to an end through a place for which violates is true, or nil if
 // there is none.
 func (c *bestSchedules) pathThrough(violates func(int32) bool) []int32 {
 	all := func(int32) bool { return true }
@@ -146,7 +146,7 @@ func (c *bestSchedules) shortestPath(from int32, may, wanted func(int32) bool) [
 }
 
 // visitBreadthFirst calls goOn for each place that can be reached from a given one, the nearest first, until
-// goOn returns false. It enters only places for which may is true. way returns the path to the place n.
+// goOn returns false. It enters only places for which may is true. path returns the path to the place n.
 func (c *bestSchedules) visitBreadthFirst(from int32, may func(int32) bool, goOn func(n int32, path func() []int32) bool) {
 	parent := map[int32]int32{from: -1}
 	queue := []int32{from}

@@ -14,7 +14,7 @@ import (
 )
 
 // history is a state together with how many lines two components have written and which
-// properties were broken on the way there.
+// properties were violated on the way there.
 type history struct {
 	state    engine.State
 	at       [2]int

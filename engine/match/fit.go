@@ -44,13 +44,13 @@ type Judged struct {
 	Name     string
 	Title    string
 	Violated Share
-	// Other is set if Broken is Some. It is another schedule that fits, but has the opposite result for this
+	// Other is set if Violated is Some. It is another schedule that fits, but has the opposite result for this
 	// property.
 	Other engine.Schedule
 	Tell  *Tell // a log line that would tell the two schedules apart; nil if there is none
 }
 
-// Share says how many of the schedules that fit break a property.
+// Share says how many of the schedules that fit violate a property.
 type Share string
 
 // The shares.

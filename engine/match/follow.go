@@ -24,7 +24,7 @@ type Ahead struct {
 	Left    int  // the number of end states from which it did not search, because a limit was reached
 }
 
-// scheduleEnd is a state in which a schedule that fits ends, with a shortest way there.
+// scheduleEnd is a state in which a schedule that fits ends, with a shortest path to it.
 type scheduleEnd struct {
 	state engine.State
 	path  []int32

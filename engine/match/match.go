@@ -138,7 +138,7 @@ var DefaultLimits = Limits{States: 400_000, Places: 2_000_000}
 // Limit is the limit that ended a search.
 type Limit string
 
-// The bounds.
+// The limits that can end a search.
 const (
 	NoLimit    Limit = ""
 	TimeLimit  Limit = "time"

@@ -66,7 +66,7 @@ func fitting(t *testing.T, setup engine.Setup, c *cluster, schedule engine.Sched
 	t.Helper()
 	codes := setup.Scenario().Codes(schedule)
 	if r.Fit == nil || r.Fit.Missing+len(r.Fit.SetAside) > 0 {
-		t.Fatalf("%s %s: the log of %s has fit %+v, stops %+v, bound %q; want an exact fit",
+		t.Fatalf("%s %s: the log of %s has fit %+v, stops %+v, limit %q; want an exact fit",
 			setup.Scenario().ID, setup.Words(), codes, r.Fit, r.Stops, r.Limit)
 	}
 	was := c.told(schedule, setup)

@@ -22,7 +22,7 @@ import (
 var realCases = []struct {
 	files    string // a pattern below testdata/real; the folder begins with the number of the report
 	answer   symptom.Answer
-	versions string // that all components of the run have; "": as shipped
+	versions string // that all components of the run have; "": unpatched
 	quotes   string // a part of the last line that the answer quotes
 }{
 	{"17458-report/*", symptom.Bug, "", "ret=FAILURE"},

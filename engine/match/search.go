@@ -19,7 +19,7 @@ type place struct {
 	at            positions
 }
 
-// visit holds the best known way to a place.
+// visit holds the best known path to a place.
 type visit struct {
 	place
 	cost, events int32
@@ -215,7 +215,7 @@ func (s *search) recordEndIfCheapest(n int32) {
 	}
 }
 
-// placeQueue orders the places of a layer by cost, and then by the length of their way.
+// placeQueue orders the places of a layer by cost, and then by the length of their path.
 type placeQueue []queuedPlace
 
 type queuedPlace struct{ cost, events, place int32 }

@@ -11,10 +11,10 @@ import (
 // wording.
 type Tell struct {
 	engine.LogLine
-	Violates bool // the schedule that breaks the property writes it, and the other does not
+	Violates bool // the schedule that violates the property writes it, and the other does not
 }
 
-// findDistinguishingLine returns a log line that only one of two schedules writes, or nil. The schedule breaks
+// findDistinguishingLine returns a log line that only one of two schedules writes, or nil. The first schedule
 // violates the property, and keeps does not. It prefers the last line up to the violation that keeps does not
 // write. The given logs lack the line: they leave out its level or its component, or it is missing.
 func findDistinguishingLine(m engine.Machine, property string, violates, keeps engine.Schedule) *Tell {

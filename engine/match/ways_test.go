@@ -20,7 +20,7 @@ type way struct {
 // number is that of a container in a line.
 var number = regexp.MustCompile(`\d`)
 
-// ways is a scenario whose states are places, of which one breaks its property.
+// ways is a scenario whose states are places, of which one violates its property.
 func ways(t *testing.T, violated int8, all ...way) *engine.Scenario {
 	t.Helper()
 	var actions []engine.Action[int8]

@@ -125,7 +125,7 @@ func TestPropertyLeadsDiagramAndTimeline(t *testing.T) {
 	drawn := sceneAt(t, run, 3)
 	markup := outline(drawn)
 	if want := "a(imported lease state extra0 "; !strings.HasPrefix(markup, want) {
-		t.Errorf("the stage has %q, want the prefix %q", markup, want)
+		t.Errorf("the diagram has %q, want the prefix %q", markup, want)
 	}
 	rows := drawn.Comparison.Rows
 	paths := repeat(len(rows), " ", func(i int) string { return rows[i].Path })

@@ -36,7 +36,7 @@
 // damaged trace or log instead if its compression or its JSON is broken, or if it is named like one: .ndjson,
 // .jsonl or .itf.json.
 //
-// A trace opens without the graph beside it if they share no variable, and no way through the graph has the names
+// A trace opens without the graph beside it if they share no variable, and no path through the graph has the names
 // of its actions. If they only share no variable, as with some uses of ALIAS, the graph stays and a notice says so.
 //
 // Two traces open together only if they are the same run, such as TLC's output and its JSON. A module with

@@ -8,7 +8,7 @@ import (
 	"interleave/engine/recorded/stategraph"
 )
 
-// A trace is located in a graph by the variables that both have. If there are none, any way of the right length fits.
+// A trace is located in a graph by the variables that both have. If there are none, any path of the right length fits.
 // The graph may then be of another model, or the trace may have an ALIAS that renames all variables. Only the names of
 // the actions can tell the two apart.
 
@@ -25,7 +25,7 @@ func (v *version) isOfOtherModel(t *read.Run) bool {
 	return !v.sharesVariable(t) && v.contradictsActions(t)
 }
 
-// contradictsActions reports whether no way from a first state has the names of a trace's actions. A name such as Next
+// contradictsActions reports whether no path from a first state has the names of a trace's actions. A name such as Next
 // fits any other name. Arguments do not count, because older versions of TLC omit them. It returns false if it cannot
 // tell within [maxComparedEdges].
 func (v *version) contradictsActions(t *read.Run) bool {

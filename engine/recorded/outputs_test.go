@@ -126,7 +126,7 @@ func TestFragmentOfAPicture(t *testing.T) {
 	}
 	got := outline(sceneAt(t, run, 0))
 	if want := "shared(x)"; got != want {
-		t.Errorf("the stage has %q, want %q", got, want)
+		t.Errorf("the diagram has %q, want %q", got, want)
 	}
 }
 

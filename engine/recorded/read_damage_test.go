@@ -121,7 +121,7 @@ func TestOtherFormatsAreReadRightOrWarn(t *testing.T) {
 		}
 		lines := strings.Split(string(text), "\n")
 		for n := range lines {
-			if !strings.Contains(lines[n], "❌") { // the verdict is whole without the rule's name
+			if !strings.Contains(lines[n], "❌") { // the verdict is whole without the property's name
 				checkRightOrWarned(t, whole, lines[:n])
 			}
 			if aloneHeading.MatchString(lines[n]) {

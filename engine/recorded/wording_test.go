@@ -57,7 +57,7 @@ func TestErrorWithoutItsPrefix(t *testing.T) {
 	}
 }
 
-// TestFailureWithoutPropertyHasLabel checks that no stand-in for a rule's name becomes a label of the timeline.
+// TestFailureWithoutPropertyHasLabel checks that no stand-in for a property's name becomes a label of the timeline.
 func TestFailureWithoutPropertyHasLabel(t *testing.T) {
 	for _, c := range []struct{ input, want string }{
 		{"quint-commit.itf.json", "End of trace"},

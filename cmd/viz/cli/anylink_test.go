@@ -19,7 +19,7 @@ import (
 )
 
 // pastedForms are links as people have them, and the address that each means. LINK is a whole
-// link of a state, CODE that of a short link, ROOM that of a class.
+// link of a state, CODE that of a short link, ROOM that of a classroom.
 var pastedForms = []struct{ text, want string }{
 	{"LINK", "STATE"},
 	// encoded once more, as redirects and filters do it

@@ -76,7 +76,7 @@ func TestCheckJSON(t *testing.T) {
 		t.Errorf("the search ended as %q, want \"exhausted\"", c.Ended)
 	}
 	if c.Bound != nil {
-		t.Errorf("the search reached the bound %q, want none", *c.Bound)
+		t.Errorf("the search reached the limit %q, want none", *c.Bound)
 	}
 	if want := "one-at-a-time broken 7, no-lost-peer broken 5, asked-in-the-end broken 5"; c.verdicts() != want {
 		t.Errorf("the verdicts are %s, want %s", c.verdicts(), want)
@@ -129,7 +129,7 @@ func TestCheckBounds(t *testing.T) {
 		args, bound, verdict string
 		code                 int
 	}{
-		{"hdds-13086 --max-depth 6", "depth", "one-at-a-time unknown 0", exitViolated}, // by another rule, after 5 events
+		{"hdds-13086 --max-depth 6", "depth", "one-at-a-time unknown 0", exitViolated}, // by another property, after 5 events
 		{"hdds-13086 --max-depth 7", "depth", "one-at-a-time broken 7", exitViolated},
 		{"hdds-13086 --setup turns --max-depth 7", "depth", "one-at-a-time unknown 0", exitUnknown},
 		{"hdds-13086 --setup turns --max-states 100", "states", "one-at-a-time unknown 0", exitUnknown},
@@ -141,9 +141,9 @@ func TestCheckBounds(t *testing.T) {
 			t.Errorf("%s: the search ended as %q, want \"bound\"", c.args, got.Ended)
 		}
 		if got.Bound == nil {
-			t.Errorf("%s: the search reached no bound, want %q", c.args, c.bound)
+			t.Errorf("%s: the search reached no limit, want %q", c.args, c.bound)
 		} else if *got.Bound != c.bound {
-			t.Errorf("%s: the search reached the bound %q, want %q", c.args, *got.Bound, c.bound)
+			t.Errorf("%s: the search reached the limit %q, want %q", c.args, *got.Bound, c.bound)
 		}
 		if !strings.HasPrefix(got.verdicts(), c.verdict+",") {
 			t.Errorf("%s: the verdicts are %s, want %s first", c.args, got.verdicts(), c.verdict)
@@ -203,7 +203,7 @@ func TestCheckFrom(t *testing.T) {
 	}
 }
 
-// TestCheckLinks checks that the link of each counterexample opens the state that breaks the
+// TestCheckLinks checks that the link of each counterexample opens the state that violates the
 // property.
 func TestCheckLinks(t *testing.T) {
 	for _, of := range []struct {
@@ -214,7 +214,7 @@ func TestCheckLinks(t *testing.T) {
 			if p.Link == nil {
 				continue
 			}
-			code := runViz("step", "--json", *p.Link).code // the way to a state may break another rule
+			code := runViz("step", "--json", *p.Link).code // the path to a state may violate another property
 			run := runStepJSON(t, code, *p.Link)
 			last := run.Steps[len(run.Steps)-1]
 			ok := slices.ContainsFunc(last.Properties, func(v propertyResult) bool { return v.Name == p.Name && v.Verdict == p.Verdict })
@@ -226,8 +226,8 @@ func TestCheckLinks(t *testing.T) {
 	}
 }
 
-// TestOptionalPropertyDoesNotFail checks that check and step succeed if only an unpromised rule
-// breaks. The version ratis-waits promises nothing about flushes.
+// TestOptionalPropertyDoesNotFail checks that check and step succeed if only an optional property
+// is violated. The version ratis-waits requires no property of flushes.
 func TestOptionalPropertyDoesNotFail(t *testing.T) {
 	setup := []string{"hdds-17579", "--set", "oms=1,before=1,crash=on,om1=ratis-waits"}
 	c := runCheckJSON(t, exitOK, setup...)
@@ -236,10 +236,10 @@ func TestOptionalPropertyDoesNotFail(t *testing.T) {
 		t.Errorf("%s has the verdict %q, want \"broken\"", p.Name, p.Verdict)
 	}
 	if p.Promised {
-		t.Errorf("%s is promised, want it not promised in this setup", p.Name)
+		t.Errorf("%s is required, want it optional in this setup", p.Name)
 	}
 	if first := c.Properties[0]; !first.Promised {
-		t.Errorf("%s is not promised, want it promised", first.Name)
+		t.Errorf("%s is optional, want it required", first.Name)
 	}
 	if p.Sign != "○" {
 		t.Errorf("%s has the sign %q, want ○", p.Name, p.Sign)

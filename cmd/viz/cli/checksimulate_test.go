@@ -46,10 +46,10 @@ func TestSimulateLinksShowTheViolation(t *testing.T) {
 			t.Errorf("%s: the simulation ended as %q, want \"bound\"", source, c.Ended)
 		}
 		if c.Bound == nil {
-			t.Fatalf("%s: the simulation reached no bound, want %q", source, "runs")
+			t.Fatalf("%s: the simulation reached no limit, want %q", source, "runs")
 		}
 		if *c.Bound != "runs" {
-			t.Errorf("%s: the simulation reached the bound %q, want \"runs\"", source, *c.Bound)
+			t.Errorf("%s: the simulation reached the limit %q, want \"runs\"", source, *c.Bound)
 		}
 		for _, p := range c.Properties {
 			if p.Verdict != "broken" {
@@ -84,7 +84,7 @@ func TestSimulateProvesNothing(t *testing.T) {
 
 func TestSimulateStops(t *testing.T) {
 	if c := runSimulateJSON(t, exitUnknown, "hdds-13086 --setup turns --simulate 1000000000 --timeout 1ns"); *c.Bound != "time" {
-		t.Errorf("with --timeout 1ns the simulation reached the bound %q, want \"time\"", *c.Bound)
+		t.Errorf("with --timeout 1ns the simulation reached the limit %q, want \"time\"", *c.Bound)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()

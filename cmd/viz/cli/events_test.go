@@ -54,15 +54,15 @@ func TestMessagesAndWalkthroughs(t *testing.T) {
 	if want := `"messages":[{"from":"scm","to":"d1","text":"reconcile c1 (term 1)"`; !strings.Contains(out, want) {
 		t.Errorf("step --json: want %s in\n%.600s", want, out)
 	}
-	walks := 0
+	walkthroughs := 0
 	for _, s := range testScenarios() {
 		if walkthrough.Has(s) {
-			walks++
+			walkthroughs++
 		}
 	}
 	out = mustRun(t, exitOK, "list")
-	if got := strings.Count(out, "  walkthrough: "); got != walks {
-		t.Errorf("list names %d walkthroughs, want %d:\n%s", got, walks, out)
+	if got := strings.Count(out, "  walkthrough: "); got != walkthroughs {
+		t.Errorf("list names %d walkthroughs, want %d:\n%s", got, walkthroughs, out)
 	}
 	wantParts(t, "list", out, " questions  /s/hdds-17458/walk/is-back")
 	out = mustRun(t, exitOK, "list", "--json", "hdds-17458")

@@ -72,7 +72,7 @@ func TestLinkSpellings(t *testing.T) {
 
 func TestLinkBeforeItsEnd(t *testing.T) {
 	const link = "/s/hdds-17458?e=" + reportEvents + "&k=12"
-	s := runStepJSON(t, exitOK, link) // the broken property lies ahead
+	s := runStepJSON(t, exitOK, link) // the violation lies ahead
 	if got := strings.Join(s.Ahead, "."); len(s.Steps) != 12 || got != "a2.a2.a2" {
 		t.Errorf("the run has %d steps and %q ahead, want 12 and a2.a2.a2", len(s.Steps), got)
 	}

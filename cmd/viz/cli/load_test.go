@@ -24,10 +24,10 @@ func TestLoad(t *testing.T) {
 		t.Fatal(err)
 	}
 	if j.Classrooms != 2 {
-		t.Errorf("the number of rooms is %v, want 2", j.Classrooms)
+		t.Errorf("the number of classrooms is %v, want 2", j.Classrooms)
 	}
 	if j.Followers != 3 {
-		t.Errorf("the number of followers is %v, want 3", j.Followers)
+		t.Errorf("the number of students is %v, want 3", j.Followers)
 	}
 	if j.Steps < 2 {
 		t.Errorf("load made %d steps, want at least 2", j.Steps)

@@ -162,7 +162,7 @@ func TestMatchUnknownLines(t *testing.T) {
 	wantParts(t, "match without a known line: stderr", r.stderr, "no line is one")
 }
 
-// TestMatchProperties checks that JSON has a row for each rule that must always hold, also for an unbroken one.
+// TestMatchProperties checks that JSON has a row for each invariant, including those that are not violated.
 func TestMatchProperties(t *testing.T) {
 	r := runViz("match", "hdds-17458", "--json", "--setup", "shipped", writeLogFile(t, "om1.log", snapshotCreatedLog))
 	var got struct {
@@ -172,7 +172,7 @@ func TestMatchProperties(t *testing.T) {
 		t.Fatal(err, r.stderr)
 	}
 	if len(got.Properties) != 5 || got.Properties[0].Name != "agreement" || got.Properties[0].Broken != "none" {
-		t.Errorf("got %+v, want five rules, and first agreement, which no run breaks", got.Properties)
+		t.Errorf("got %+v, want five properties, and first agreement, which no run violates", got.Properties)
 	}
 }
 

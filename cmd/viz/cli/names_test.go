@@ -58,7 +58,7 @@ func TestReplayEndsWithVerdictAndLink(t *testing.T) {
 	}
 }
 
-// TestSharedRunIsPrintedOnce checks that rules which break in the same run share its steps.
+// TestSharedRunIsPrintedOnce checks that properties which are violated in the same run share its steps.
 func TestSharedRunIsPrintedOnce(t *testing.T) {
 	text := mustRun(t, exitViolated, "check", "hdds-16810")
 	seen := map[string]bool{}
@@ -69,7 +69,7 @@ func TestSharedRunIsPrintedOnce(t *testing.T) {
 		seen[line] = true
 	}
 	if !regexp.MustCompile(`\nbcsid-held is .*\nbcsid-good is `).MatchString(text) {
-		t.Errorf("the rules do not share a run:\n%s", text)
+		t.Errorf("the properties do not share a run:\n%s", text)
 	}
 }
 

@@ -70,7 +70,7 @@ func newOutlook(v *verdict.Verdict, link string) *Outlook {
 	return j
 }
 
-// FailureLink returns a link to the run of harm, cut off at its step. It takes the server from link.
+// FailureLink returns a link to the failing run, cut off at its step. It takes the server from link.
 func FailureLink(failure address.Address, link string) string {
 	return serverPrefix(link, failure) + addressUpToStep(failure).String()
 }

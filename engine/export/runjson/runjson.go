@@ -52,7 +52,7 @@ type Second struct {
 	Digest   string          `json:"digest" says:"the first four hex digits of SHA-256 over the cells"`
 }
 
-// Violated is a property and the step that breaks it first.
+// Violated is a property and the step that first violates it.
 type Violated struct {
 	Name   string `json:"name" says:"of a property that the other run violates"`
 	Step   int    `json:"step" says:"the first step at which it is violated there"`

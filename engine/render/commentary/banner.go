@@ -33,7 +33,7 @@ type Banner struct {
 	Buttons     templ.Component
 }
 
-// Banner returns all words above the diagram of the step. Without a guide, as for an opened file, the run is
+// Banner returns all words above the diagram of the step. Without a verdict, as for an opened file, the run is
 // judged by its violations alone.
 func (n Commentary) Banner(drawn *diagram.Diagram) Banner {
 	b := Banner{RemarkStep: -1}
@@ -71,7 +71,7 @@ func (b Banner) String() string {
 // Caption returns the event of a model's step in the words of the story.
 func (n Commentary) Caption() string { return n.caption(n.Step) }
 
-// Event is like [Commentary.Caption], but does not tell what the event leads to. It needs only the account.
+// Event is like [Commentary.Caption], but does not tell what the event leads to. It needs only n.Result.
 func (n Commentary) Event() string {
 	if n.Step == 0 {
 		return n.caption(0)

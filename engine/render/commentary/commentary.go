@@ -18,9 +18,9 @@ import (
 
 // Commentary is the story of a run at one step. Its wording may change in any release.
 type Commentary struct {
-	Result   *analysis.Result // from [analysis.Analyze], with a forecast
-	Verdict  *verdict.Verdict // of that run; nil if the narrative must not say how the run can end
-	Timeline *timeline.Run    // of its forecast
+	Result   *analysis.Result // from [analysis.Analyze], with an extended run
+	Verdict  *verdict.Verdict // of that run; nil if the commentary must not say how the run can end
+	Timeline *timeline.Run    // of its extended run
 	Step     int              // it may lie in the tail
 	// IsOwn marks a run that a reader is building. Its story ends at its last event, without the tail.
 	IsOwn bool
@@ -29,7 +29,7 @@ type Commentary struct {
 	recentFrom int       // the story also lists the routine steps from this one on; 0 if it lists none
 }
 
-// New returns the narrative of a judged run, at the step that its address shows. It has no timeline.
+// New returns the commentary of a judged run, at the step that its address shows. It has no timeline.
 func New(v *verdict.Verdict) Commentary {
 	run := v.Run()
 	step := min(run.At.Step+run.At.Tail, run.Extended.Trace.Len())

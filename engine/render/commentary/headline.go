@@ -20,7 +20,7 @@ const (
 	inOtherRuns   = "In other runs"
 	// limitSign begins the part of a headline's line that a page draws as an amber note.
 	limitSign = string(analysis.Warning) + " "
-	// noViolationText is what [stage.Band.Agreement] says if nothing is compared. A model's page omits it, because its
+	// noViolationText is what [band.Band.Agreement] says if nothing is compared. A model's page omits it, because its
 	// boxes say more.
 	noViolationText = "No property is violated at this step."
 )

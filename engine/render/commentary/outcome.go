@@ -29,7 +29,7 @@ type Outcome struct {
 	Failing  string // the address of the run that the label warns of, or ""
 }
 
-// Outcomes returns an outcome for each box of the guide.
+// Outcomes returns an outcome for each box of the verdict.
 func (n Commentary) Outcomes() []Outcome { return n.outcomesFrom("here") }
 
 // Outcome returns the outcome in the run's own versions.

@@ -23,8 +23,8 @@ type Outline struct {
 	From     int
 }
 
-// NewOutline tells the run of a page's account, which must have a forecast. It explains the failure at the step shown,
-// or else the run's first failure, or else what the patch has done.
+// NewOutline tells the run of a page's result, which must have an extended run. It explains the failure at the step
+// shown, or else the run's first failure, or else what the patch has done.
 func NewOutline(result *analysis.Result) Outline {
 	n := NewSaved(result)
 	f := result.Extended

@@ -145,7 +145,7 @@ func (n Commentary) DescribeDifference(d compare.Difference, second string) stri
 }
 
 // Status returns the few words above one of two compared diagrams, such as "a latent defect". They may be "". Only
-// n.Account and n.Step need to be set.
+// n.Result and n.Step need to be set.
 func (n Commentary) Status() (fix.Tone, string) {
 	f := n.extended()
 	if f != nil {

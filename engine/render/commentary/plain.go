@@ -17,7 +17,7 @@ func NewPlain(result *analysis.Result) Commentary {
 	return Commentary{Result: result, Timeline: timeline.OfTrace(result.At.Scenario, result.Run().Trace), saved: &savedRun{}}
 }
 
-// plainBanner returns the banner of a run without a guide. It uses only the violations, and does not look ahead.
+// plainBanner returns the banner of a run without a verdict. It uses only the violations, and does not look ahead.
 func (n Commentary) plainBanner(outlook string) Banner {
 	r := n.Result.Run()
 	b := n.describeUnchecked()

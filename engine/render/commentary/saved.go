@@ -22,7 +22,7 @@ type savedRun struct {
 	flags []analysis.Flag
 }
 
-// NewSaved returns the narrative of a run to which the reader cannot add events. It includes the tail. Its boxes give
+// NewSaved returns the commentary of a run to which the reader cannot add events. It includes the tail. Its boxes give
 // endings, which are the same at every step, so changing Step starts no search.
 func NewSaved(result *analysis.Result) Commentary {
 	n := New(verdict.OfEnding(result))
@@ -37,7 +37,7 @@ func NewSaved(result *analysis.Result) Commentary {
 	return n
 }
 
-// SavedOutcomes returns what the boxes of the step page say at the account's step, keyed by setup. A saved file shows
+// SavedOutcomes returns what the boxes of the step page say at the result's step, keyed by setup. A saved file shows
 // them at other steps too, so an outlook says "from step 7" rather than "from here". It returns nil if a search is
 // pending.
 func SavedOutcomes(result *analysis.Result) map[engine.Setup]Outcome {

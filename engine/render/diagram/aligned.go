@@ -18,8 +18,8 @@ const (
 	phoneWidth       textwidth.Em = 26
 )
 
-// newAlignedTable returns the table that lines up the processes of an opened trace, or nil if the stage shows none.
-// A stage with a focus or a second run has no such table, because it would push their places aside.
+// newAlignedTable returns the table that lines up the processes of an opened trace, or nil if the diagram shows none.
+// A diagram with a focus or a second run has no such table, because it would push their places aside.
 func (r *renderer) newAlignedTable() *shownTable {
 	if r.Compact || r.Focus != nil || r.isCompared() {
 		return nil

@@ -30,8 +30,8 @@ type initialFocus struct {
 	firstNode     string     // the key of the replica with the failure
 }
 
-// NewAnnotator returns an annotator for the account's run, without starting a search. If the account
-// has no forecast, as for an opened file, the annotator does nothing.
+// NewAnnotator returns an annotator for the run of result, without starting a search. If result
+// has no extended run, as for an opened file, the annotator does nothing.
 func NewAnnotator(result *analysis.Result) *Annotator {
 	a := &Annotator{result: result, extended: result.Extended}
 	if a.extended == nil {
@@ -51,7 +51,7 @@ func NewAnnotator(result *analysis.Result) *Annotator {
 	return a
 }
 
-// Annotate adds to s, the stage of the given step, everything that depends on the whole run. It calls [Diagram.Judge],
+// Annotate adds to s, the diagram of the given step, everything that depends on the whole run. It calls [Diagram.Judge],
 // gives a preset its columns, and makes a small screen show the failure first. If the run ends well, it also
 // highlights the values that the patch has kept correct and the values on which the replicas have converged.
 // The item that is red without the patch becomes green: see [Diagram.Cure].
@@ -108,7 +108,7 @@ func (a *Annotator) findPairedPlaces() (places []string) {
 	return places
 }
 
-// differsOnlyByPatch reports whether setup differs from the shipped code, and only by running the
+// differsOnlyByPatch reports whether setup differs from the unpatched code, and only by running the
 // patch on some or all components.
 func differsOnlyByPatch(setup engine.Setup) bool {
 	unpatched, isUnpatched := compare.WithRole(setup, engine.SetupUnpatched)
@@ -173,12 +173,12 @@ func firstFailureFocus(f *analysis.ExtendedRun) (focus initialFocus) {
 	return focus
 }
 
-// Judge adjusts the flags with which the scene marks the values that break a rule. If the step's
+// Judge adjusts the flags with which the scene marks the values that violate a property. If the step's
 // outcome is [analysis.Failed], it keeps them. If it is [analysis.Healed], it removes them. Otherwise
 // it turns them into [scene.Cause].
 func (s *Diagram) Judge(outcome analysis.Outcome) { adjustFlagsToOutcome(s.Scene, outcome) }
 
-// adjustFlagsToOutcome changes the flags of drawing in place: it keeps them if the outcome is harm,
+// adjustFlagsToOutcome changes the flags of drawing in place: it keeps them if the outcome is a failure,
 // removes them if it is healed, and otherwise turns them into [scene.Cause].
 func adjustFlagsToOutcome(drawing scene.Scene, outcome analysis.Outcome) {
 	if outcome == analysis.Failed {

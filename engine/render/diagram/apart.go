@@ -17,7 +17,7 @@ const (
 	apartWords = "differs in the other run"
 )
 
-// isCompared reports whether the stage is shown beside the stage of another run.
+// isCompared reports whether the diagram is shown beside a diagram of another run.
 func (r *renderer) isCompared() bool { return r.Twin.Nodes != nil || r.Apart != nil }
 
 // placeInOtherRun returns the counterpart of p, a place of n, in [Options.Twin]. It returns the zero place if the
@@ -162,7 +162,7 @@ func (c *column) barEntries(log scene.Place) []barEntry {
 	return entries
 }
 
-// marksDifference reports whether the stage outlines an item. A difference in a column that the table leaves out
+// marksDifference reports whether the diagram outlines an item. A difference in a column that the table leaves out
 // does not count.
 func (r *renderer) marksDifference() bool {
 	if !r.isCompared() {

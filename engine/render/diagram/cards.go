@@ -23,7 +23,7 @@ type tier struct {
 	blanks int // empty columns that make it as wide as the tier above
 }
 
-// span is the position of a node, in percent of the stage's width.
+// span is the position of a node, in percent of the diagram's width.
 type span struct {
 	tier        int // stripTier for an outside node
 	left, right float64

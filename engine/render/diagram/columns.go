@@ -7,7 +7,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// A Column is one place on all replicas, as a stage shows it. It serves renderers other than HTML.
+// A Column is one place on all replicas, as a diagram shows it. It serves renderers other than HTML.
 type Column struct {
 	Key, Title string
 	Sign       string       // how the replicas compare here, such as "om2 lags"; empty: they are not compared
@@ -29,7 +29,7 @@ type Column struct {
 	Involved [][]scene.Flag
 }
 
-// Table returns the replicas that the stage draws as rows, and their columns. It returns nothing if
+// Table returns the replicas that the diagram draws as rows, and their columns. It returns nothing if
 // all nodes are cards.
 func (s *Diagram) Table() (replicas []scene.Node, columns []Column) {
 	r := newRenderer(s, Options{})

@@ -26,9 +26,9 @@ type cure struct {
 	isBesideFailure bool // the page also draws the red item, so this one need not quote it
 }
 
-// Cure returns the item that the stage draws solid green, because the same run fails there without the patch.
+// Cure returns the item that the diagram draws solid green, because the same run fails there without the patch.
 // node is the key of its node, place the ID of its place, and item its index there. failure is what the item says
-// without the patch, or "" if the stage has no such item. Only an [Annotator] gives a stage one.
+// without the patch, or "" if the diagram has no such item. Only an [Annotator] gives a diagram one.
 func (s *Diagram) Cure() (node, place string, item int, failure string) {
 	if s.cureNow == nil {
 		return "", "", 0, ""
@@ -84,7 +84,7 @@ func (a *Annotator) findCure() cure {
 }
 
 // curedRuns returns the run and its unpatched replay, if the patch prevents a failure of that replay. Otherwise it
-// returns nil twice. It reads both from their accounts, because a search may have settled them since NewAnnotator.
+// returns nil twice. It reads both from their results, because a search may have settled them since NewAnnotator.
 func (a *Annotator) curedRuns() (patched, unpatched *analysis.ExtendedRun) {
 	patched = a.result.Extended
 	allPatched, _ := compare.WithRole(patched.Setup, engine.SetupPatched)

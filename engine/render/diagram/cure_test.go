@@ -18,7 +18,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// A shownCure is what [stage.Stage.Cure] returns, without the index of the item.
+// A shownCure is what [diagram.Diagram.Cure] returns, without the index of the item.
 type shownCure struct {
 	Node    string
 	Place   string

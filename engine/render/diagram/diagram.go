@@ -47,19 +47,19 @@ type Diagram struct {
 	initialFocus
 }
 
-// Options says how a stage is rendered. The zero value gives the whole drawing without controls.
+// Options says how a diagram is rendered. The zero value gives the whole drawing without controls.
 type Options struct {
-	ID      string // the prefix of element IDs; each stage of a page needs its own
+	ID      string // the prefix of element IDs; each diagram of a page needs its own
 	Label   string // its name for a screen reader; empty: "the system"
 	Compact bool   // only the essential places, without messages, as for a small picture
-	// Width is the width that a compact stage has for its columns. If it is set, the stage shows the row of
+	// Width is the width that a compact diagram has for its columns. If it is set, the diagram shows the row of
 	// the Run page, without the least important columns that do not fit.
 	Width textwidth.Em
-	// OmitsSigns leaves out the signs that compare the replicas, such as "om2 lags". Two compact stages can then share
+	// OmitsSigns leaves out the signs that compare the replicas, such as "om2 lags". Two compact diagrams can then share
 	// one line of column titles.
 	OmitsSigns bool
 
-	// OnlyPreset makes the stage plan its sizes for the steps of this preset only. That is much quicker than
+	// OnlyPreset makes the diagram plan its sizes for the steps of this preset only. That is much quicker than
 	// planning for all presets, and suits a picture in which the reader cannot choose another run.
 	OnlyPreset string
 
@@ -80,7 +80,7 @@ type Options struct {
 	// Large puts fewer places side by side, so that their type can be larger. Walkthroughs use it.
 	Large bool
 	// Failed is the scene of a failed, unpatched run that a walkthrough's summary draws beside this one. Its red
-	// item is solid green here, if the patch has changed it. Set it only if this run does not fail. A compact stage
+	// item is solid green here, if the patch has changed it. Set it only if this run does not fail. A compact diagram
 	// leaves it to an [Annotator] to find the green item, and only omits the quote of the red one.
 	Failed scene.Scene
 	// First is the key of the card that a small screen shows before the others. If it is empty, the card
@@ -109,7 +109,7 @@ type Options struct {
 	OmitsEdits bool
 }
 
-// New returns the stage for a step of a run. It highlights what has changed since the earlier step since.
+// New returns the diagram for a step of a run. It highlights what has changed since the earlier step since.
 // Pass a trace from [interleave/engine/analysis], so that the flagged failure matches the verdict.
 func New(s *engine.Scenario, t engine.Trace, step, since int) *Diagram {
 	st := &Diagram{Scene: flaggedSceneAt(t, step), scenario: s, verdicts: t.Steps[step].Verdicts}
@@ -147,7 +147,7 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Diagram {
 	return st
 }
 
-// Sample returns a stage for two scenes that belong to no run. It shows the scene after, and
+// Sample returns a diagram for two scenes that belong to no run. It shows the scene after, and
 // highlights the actor's node and what differs from the scene before. Nodes that share a place are replicas.
 func Sample(before, after scene.Scene, actor string) *Diagram {
 	s := &Diagram{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}, replicas: replicaKeys(before)}
@@ -206,7 +206,7 @@ func selectsAny(selector func(string) bool, keys []string) bool {
 	return selector != nil && slices.ContainsFunc(keys, selector)
 }
 
-// Cut returns a copy of the stage with only the part of the scene that cut returns. If the stage
+// Cut returns a copy of the diagram with only the part of the scene that cut returns. If the diagram
 // highlights changes, cut must choose the same places in every state.
 func (s *Diagram) Cut(cut func(scene.Scene) scene.Scene) *Diagram {
 	part := *s
@@ -215,7 +215,7 @@ func (s *Diagram) Cut(cut func(scene.Scene) scene.Scene) *Diagram {
 	return &part
 }
 
-// Render returns the stage as HTML. The functions in o are not called until the HTML is written.
+// Render returns the diagram as HTML. The functions in o are not called until the HTML is written.
 func (s *Diagram) Render(o Options) templ.Component {
 	return newRenderer(s, o).diagram()
 }

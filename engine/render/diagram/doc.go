@@ -1,4 +1,4 @@
-// Package diagram renders the drawing of a state as HTML, for pages, lessons and exports.
+// Package diagram renders the drawing of a state as HTML, for pages, walkthroughs and exports.
 //
 // Begin with [New], which takes the [scene.Scene] that a model declares for one step of a run, and
 // [Diagram.Render], which turns it into markup. Replicas become the rows of a table, and all other nodes
@@ -23,10 +23,10 @@
 //
 // # Layouts
 //
-// chooseLayout picks one layout for a stage, and the layout's name becomes a CSS class of the stage:
+// chooseLayout picks one layout for a diagram, and the layout's name becomes a CSS class of the diagram:
 //
 //	slim, broad    Run and tasks; gridded is the variant of slim for nodes with more than three buttons
-//	bare           a stage without buttons, as on a saved page or in a reader's note
+//	bare           a diagram without buttons, as on a saved page or in a reader's note
 //	narrated       a chapter of a walkthrough; lone is its variant for a single replica
 //	paired, flat   Compare
 //	compact        a small picture
@@ -38,8 +38,9 @@
 // # Sizes
 //
 // The server does not know the size of the window. It plans sizes in em, and passes them as attributes such as
-// data-width="17", for which static/numbers.go generates rules. The style sheet derives the font size from them, and
-// stacks the columns if they would get too narrow. TestSheetsHaveThePlannedSizes compares the sizes that both sides need.
+// data-width="17", for which the bundler of package static generates rules. The style sheet derives the font size
+// from them, and stacks the columns if they would get too narrow. TestSheetsHaveThePlannedSizes
+// compares the sizes that both sides need.
 //
 // The height of a row is --row-height in the layout's block of layouts.css. The same sheet has the values for low
 // windows, tablets and phones, and derives the height of each cell. Only list.css sets another value, where buttons

@@ -46,7 +46,7 @@ var faultLegend = []legendEntry{
 	{signLostMessage, "lost", "lost", "a message or a call that does not arrive"},
 }
 
-// faultSigns returns the legend entries for the faults that the stage shows.
+// faultSigns returns the legend entries for the faults that the diagram shows.
 func (s *Diagram) faultSigns() Signs {
 	hasFault := func(n scene.Node) bool { return faultClass(n) != "" && n.Condition != scene.NotStarted }
 	isLost := func(r route) bool { return r.delivery == vanished }

@@ -59,7 +59,7 @@ func TestFaultsHaveMarkupAndLegend(t *testing.T) {
 	}
 }
 
-// Like a message, a lost arrow belongs to the step's event. A stage without an actor shows no event.
+// Like a message, a lost arrow belongs to the step's event. A diagram without an actor shows no event.
 func TestLostArrowNeedsItsEvent(t *testing.T) {
 	drawing := withPeer(scene.Node{}, scene.Arrow{From: "a", To: "b", Text: "call lost", Lost: true})
 	for actor, want := range map[string]bool{"a": true, "": false} {

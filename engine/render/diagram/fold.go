@@ -24,7 +24,7 @@ type fold struct {
 	isPhoneOnly bool // in a walkthrough: only a phone folds the columns that the chapter does not discuss
 }
 
-// newFold returns the fold of a table. closedHeight is the height of the stage without it.
+// newFold returns the fold of a table. closedHeight is the height of the diagram without it.
 func (r *renderer) newFold(t *table, closedHeight textwidth.Em) (f fold) {
 	for _, c := range slices.Concat(t.first, t.later) {
 		if r.isFolded(t, c) && !slices.Contains(f.titles, c.Title) {
@@ -155,7 +155,7 @@ func (r *renderer) foldedChanges(t *table) (titles, changes []string) {
 	return titles, changes
 }
 
-// joinFitting joins as many texts as fit a room, and at least one.
+// joinFitting joins as many texts as fit into width, and at least one.
 func joinFitting(texts []string, width textwidth.Em) string {
 	for len(texts) > 1 && textwidth.Of(strings.Join(texts, "; ")) > width {
 		texts = texts[:len(texts)-1]

@@ -8,7 +8,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// The least heights of the parts of a stage. The height of a replica's row is in [layout]. If a window is taller than
+// The least heights of the parts of a diagram. The height of a replica's row is in [layout]. If a window is taller than
 // their sum, the style sheet spreads the extra room.
 const (
 	stripHeight    textwidth.Em = 3.8
@@ -25,7 +25,7 @@ const (
 
 	narratedCardHeight textwidth.Em = 5 // it has no buttons
 
-	usualHeight     textwidth.Em = 41.9 // what a window of 720 to 780 pixels leaves for a stage
+	usualHeight     textwidth.Em = 41.9 // what a window of 720 to 780 pixels leaves for a diagram
 	shortHeight     textwidth.Em = 38.2 // the same for 720 pixels, with a timeline of the full width
 	lowWindowHeight textwidth.Em = 36   // the same for 650 pixels
 )
@@ -33,7 +33,7 @@ const (
 // slotsInLine is the number of slots beyond which a laptop wraps those of a card.
 const slotsInLine = 8
 
-// height returns the least height of the stage without its fold. t may be nil.
+// height returns the least height of the diagram without its fold. t may be nil.
 func (r *renderer) height(t *shownTable) textwidth.Em {
 	l := newCardGrid(r.cards())
 	sum := stripHeight * textwidth.Em(len(l.strip))
@@ -58,7 +58,7 @@ func (r *renderer) height(t *shownTable) textwidth.Em {
 	return sum
 }
 
-// heightWithFold returns the least height of the stage as a page first shows it. t may be nil.
+// heightWithFold returns the least height of the diagram as a page first shows it. t may be nil.
 func (r *renderer) heightWithFold(t *shownTable) textwidth.Em {
 	sum := r.height(t)
 	if t == nil {
@@ -73,7 +73,7 @@ func (r *renderer) heightWithFold(t *shownTable) textwidth.Em {
 	return sum
 }
 
-// heightWithOpenFold returns the least height of the stage after the reader has opened its fold. t may be nil.
+// heightWithOpenFold returns the least height of the diagram after the reader has opened its fold. t may be nil.
 func (r *renderer) heightWithOpenFold(t *shownTable) textwidth.Em {
 	if t == nil || t.fold.showsColumns() {
 		return r.heightWithFold(t)
@@ -81,7 +81,7 @@ func (r *renderer) heightWithOpenFold(t *shownTable) textwidth.Em {
 	return r.heightWithFold(t) + t.wrappedHeight(t.unshelved())
 }
 
-// isShort reports whether the stage leaves room for a timeline of the full width. If the run's preset names versions
+// isShort reports whether the diagram leaves room for a timeline of the full width. If the run's preset names versions
 // on its nodes, those lines count in every version, so that the timeline keeps its form when the reader switches.
 func (r *renderer) isShort(t *shownTable) bool {
 	tallest := *r

@@ -42,7 +42,7 @@ func assignSharedLanes(wires []wire) {
 // onLane run at one height, to the right if direction is 1 and to the left if it is -1. If they have
 // several senders, the label names the sender of each message.
 func newLaneLabel(onLane []*wire, head, direction float64) laneLabel {
-	const lettersPerPercent = 1.2 // on a stage that is just wide enough for its arrows
+	const lettersPerPercent = 1.2 // on a diagram that is just wide enough for its arrows
 	hasOneSender := !slices.ContainsFunc(onLane, func(w *wire) bool { return w.x1 != onLane[0].x1 })
 	var texts []string
 	width := math.Inf(1)

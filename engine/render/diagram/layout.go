@@ -8,7 +8,7 @@ import (
 	"interleave/engine/render/textwidth"
 )
 
-// A layout is one way to draw a stage. Go uses its sizes to plan which columns fit a row, and how large the type may
+// A layout is one way to draw a diagram. Go uses its sizes to plan which columns fit a row, and how large the type may
 // be. The browser draws the rows with the variables of the layout's class, in static/css/stage/layouts.css.
 // TestSheetsHaveThePlannedSizes compares the two.
 type layout struct {
@@ -23,10 +23,10 @@ type layout struct {
 	hasButtons bool // the reader chooses the next event in the boxes
 	isDetailed bool // a row has room for sentences under its log, and for wider heads and values
 	isRowOnly  bool // the columns that do not fit the row are left out, since there is no fold
-	isLow      bool // two stages share a window, so the names above a log cannot wrap
+	isLow      bool // two diagrams share a window, so the names above a log cannot wrap
 }
 
-// The layouts. They are planned for a stage of 930 pixels with type of 12 pixels, and slim for one of 860.
+// The layouts. They are planned for a diagram of 930 pixels with type of 12 pixels, and slim for one of 860.
 var (
 	// For the Run page and tasks, if the model has declared its row. A replica's box is narrow and has three lines,
 	// which leaves more room for columns.
@@ -63,7 +63,7 @@ var (
 		hasButtons: true,
 		isDetailed: true,
 	}
-	// A stage without buttons, as on a saved page or in a reader's note. It has the same columns as Run.
+	// A diagram without buttons, as on a saved page or in a reader's note. It has the same columns as Run.
 	bareLayout = layout{class: "bare", boxWidth: 13, width: 55, rowHeight: 6.7, lines: 3, isFramed: true, isDetailed: true}
 	// A chapter of a walkthrough.
 	narratedLayout = layout{class: "narrated", boxWidth: 13, width: 58, rowHeight: 5.4, lines: 3, isFramed: true}
@@ -110,7 +110,7 @@ func (r *renderer) chooseLayout(t *table) layout {
 	return l.withWidth(largeWidth)
 }
 
-// chooseSingleLayout returns the layout of a stage that has its page to itself.
+// chooseSingleLayout returns the layout of a diagram that has its page to itself.
 func (r *renderer) chooseSingleLayout(t *table) layout {
 	hasButtons := slices.ContainsFunc(t.feet, func(foot templ.Component) bool { return foot != nil })
 	hasGrid := slices.ContainsFunc(t.feet, isGrid)
@@ -147,5 +147,5 @@ func (l layout) withWidth(width textwidth.Em) layout {
 	return l
 }
 
-// is reports whether l is the other layout, with any room and in any variant.
+// is reports whether l is the other layout, with any width and in any variant.
 func (l layout) is(other layout) bool { return l.class == other.class }

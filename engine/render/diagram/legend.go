@@ -66,11 +66,11 @@ var signLegend = []struct {
 }
 
 // UsedLegend returns an HTML legend of only those item styles and highlights, such as "on disk" or
-// "just changed", that the stage shows when it is rendered with o.
+// "just changed", that the diagram shows when it is rendered with o.
 func (s *Diagram) UsedLegend(o Options) templ.Component { return s.UsedSigns(o).Legend() }
 
 // UsedSigns returns the set of item styles and highlights, such as "on disk" or "just changed", that
-// the stage shows when it is rendered with o.
+// the diagram shows when it is rendered with o.
 func (s *Diagram) UsedSigns(o Options) (signs Signs) {
 	r := newRenderer(s, o)
 	signs = signCompared.onlyIf(s.replicas != nil) | SignApart.onlyIf(r.marksDifference()) | s.faultSigns()

@@ -12,7 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import "interleave/engine/scene"
 
 // Legend renders the legend of all item styles and highlights, such as "on disk" or "just changed",
-// that the stage of a single run may show.
+// that the diagram of a single run may show.
 func Legend() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -11,7 +11,7 @@ const (
 	unintroducedClass = "is-unintroduced"
 )
 
-// isNarrated reports whether the stage is the diagram of a walkthrough's chapter.
+// isNarrated reports whether the diagram belongs to a walkthrough's chapter.
 func (r *renderer) isNarrated() bool { return r.Discussed != nil }
 
 // narrationClass returns one CSS class for the given places of n. It is "" if the chapter discusses any of them,

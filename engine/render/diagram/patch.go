@@ -15,9 +15,9 @@ type patchEffect struct {
 	unpatchedNote string // what the value would be without the patch: "unpatched: 4"
 }
 
-// findPatchEffects returns the values that differ between the scenes patched and shipped, the most important first.
+// findPatchEffects returns the values that differ between the scenes patched and unpatched, the most important first.
 // It compares only the spots that have a flag in the scene flagged. That scene is from the unpatched run: it is
-// either shipped itself or the scene of the later failure.
+// either unpatched itself or the scene of the later failure.
 func findPatchEffects(patched, unpatched, flagged scene.Scene) []patchEffect {
 	var all []patchEffect
 	causes := flaggedSpots(flagged, scene.Cause)

@@ -82,7 +82,7 @@ func TestOneFailureAndOneCauseHaveABadge(t *testing.T) {
 		markup := render(t, drawn.Render(diagram.Options{}))
 		got := slices.Concat(marked(markup, "harm badged"), marked(markup, "cause badged"), marked(markup, "node first"))
 		if want := []string{c.failure, c.cause, c.first}; !slices.Equal(got, want) {
-			t.Errorf("%s: harm, cause and first node are %q, want %q", c.id, got, want)
+			t.Errorf("%s: failure, cause and first node are %q, want %q", c.id, got, want)
 		}
 		if essential := marked(markup, "essential"); !slices.Contains(essential, c.failure) || !slices.Contains(essential, c.cause) {
 			t.Errorf("%s: a phone shows only %q", c.id, essential)

@@ -16,7 +16,7 @@ type phrase struct {
 	isIdentifier bool
 }
 
-// Prose renders a sentence, and keeps browsers from translating its identifiers. If a stage is given, the
+// Prose renders a sentence, and keeps browsers from translating its identifiers. If a diagram is given, the
 // first use of each of its terms gets the definition.
 func Prose(sentence string, s *Diagram) templ.Component {
 	var terms []string
@@ -58,7 +58,7 @@ func identifierLength(text string) int {
 	return 0
 }
 
-// terms returns the technical terms that the stage explains, each once, the longest first.
+// terms returns the technical terms that the diagram explains, each once, the longest first.
 func (s *Diagram) terms() (terms []string) {
 	for _, node := range s.Scene.Nodes {
 		for _, place := range node.Places {

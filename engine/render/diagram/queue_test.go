@@ -28,7 +28,7 @@ func shownAt(markup string, width int) (texts []string) {
 	return texts
 }
 
-// TestQueueAtEveryWidth checks that no width loses an item from the count, or hides the harm.
+// TestQueueAtEveryWidth checks that no width loses an item from the count, or hides the failure.
 func TestQueueAtEveryWidth(t *testing.T) {
 	sheet := static.Content("stage.css")
 	for _, length := range []int{2, 3, 11, 500} {

@@ -140,7 +140,7 @@ func (r *renderer) isFailureOrCausePlace(n scene.Node, p scene.Place) bool {
 	return slices.Contains(r.failingPlaces, placeKeyOf(n, p))
 }
 
-// isEssential reports whether p, a place of n, is shown even on a small screen or a compact stage. That is so if
+// isEssential reports whether p, a place of n, is shown even on a small screen or a compact diagram. That is so if
 // p.Essential is set. On a node of size [scene.Outside] where no place sets it, all places are essential.
 func isEssential(n scene.Node, p scene.Place) bool {
 	return p.Essential || n.Size == scene.Outside && !slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Essential })
@@ -161,7 +161,7 @@ type shownPlace struct {
 	hasHintLast bool    // the hint follows the value, so that it cannot move it
 }
 
-// shownPlaces returns the places of n to render: all, or on a compact stage the essential ones.
+// shownPlaces returns the places of n to render: all, or on a compact diagram the essential ones.
 func (r *renderer) shownPlaces(n scene.Node) []shownPlace {
 	var all []shownPlace
 	for _, p := range n.Places {
@@ -289,7 +289,7 @@ func (r *renderer) termTabIndex(term string) string {
 }
 
 // termDefinition returns the glossary's definition of a term, or "" if there is none. It always
-// returns "" on a compact stage, which may be inside a link.
+// returns "" on a compact diagram, which may be inside a link.
 func (r *renderer) termDefinition(term string) string {
 	if r.Compact {
 		return ""

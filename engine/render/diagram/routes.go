@@ -81,7 +81,7 @@ func (s *Diagram) addSceneArrows() {
 	}
 }
 
-// addLostArrow adds a lost arrow to s.routes. Like a message, it is drawn only if the stage shows the step's event.
+// addLostArrow adds a lost arrow to s.routes. Like a message, it is drawn only if the diagram shows the step's event.
 // If messages take the same way, their arrow gets its words and its cross, or else they would hide the fault.
 func (s *Diagram) addLostArrow(a scene.Arrow) {
 	if s.actor == "" {

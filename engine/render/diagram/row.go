@@ -115,7 +115,7 @@ func (r *renderer) rankForRow(columns []*column, usual string) (ranked []*column
 // isAnswer reports whether a column has the one value by which replicas are judged, such as a response.
 func (c *column) isAnswer() bool { return c.isCompared && c.isEssential && c.isSingleValue() }
 
-// isOffered reports whether a column may join the row. A summarized column may do so only on a large stage, since
+// isOffered reports whether a column may join the row. A summarized column may do so only on a large diagram, since
 // another column already shows its content.
 func (r *renderer) isOffered(c *column) bool { return c.Placement != scene.Summarized || r.Large }
 

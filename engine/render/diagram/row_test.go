@@ -16,7 +16,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// A drawnTable is what the markup of a stage says about its columns.
+// A drawnTable is what the markup of a diagram says about its columns.
 type drawnTable struct {
 	row, folded          []string // titles
 	startsOpen, isForced bool

@@ -58,7 +58,7 @@ type shownCell struct {
 	link      string       // the CSS classes of its part of the arrow between two items
 }
 
-// newShownTable returns the table of the replicas, or nil if the stage has only cards.
+// newShownTable returns the table of the replicas, or nil if the diagram has only cards.
 func (r *renderer) newShownTable() *shownTable {
 	t := &shownTable{table: r.newTable(), class: "replicas"}
 	if t.table == nil {
@@ -102,7 +102,7 @@ func (r *renderer) isLowRow(t *table, row int) bool {
 	return r.layout.is(slimLayout) && t.replicas[row].Size == scene.Narrow && t.feet[row] == nil
 }
 
-// diagramClass returns the CSS classes of the stage. t may be nil.
+// diagramClass returns the CSS classes of the diagram. t may be nil.
 func (r *renderer) diagramClass(t *shownTable) string {
 	return joinClasses(
 		"stage",

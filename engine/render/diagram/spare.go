@@ -9,7 +9,7 @@ import (
 // laptopPairWidth is what a window of 1280 pixels has for the box and the columns of a compared run.
 const laptopPairWidth textwidth.Em = 80
 
-// FittingSpare returns the IDs in o.Spare whose places are in the row, if the stage is rendered with o.
+// FittingSpare returns the IDs in o.Spare whose places are in the row, if the diagram is rendered with o.
 func (s *Diagram) FittingSpare(o Options) (ids []string) {
 	t := newRenderer(s, o).newTable()
 	if t == nil {

@@ -15,7 +15,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// A survey records what the presets of a report draw, over all their steps. A stage plans its sizes from the survey,
+// A survey records what the presets of a report draw, over all their steps. A diagram plans its sizes from the survey,
 // not from the current step or run, so nothing moves when those change. A survey is immutable.
 type survey struct {
 	extents map[string]extent         // by column.surveyKey
@@ -229,7 +229,7 @@ func (c *column) surveyKey() string {
 
 const singleValueSuffix = "/single"
 
-// extentOf returns the room that a column needs in the presets. If no preset has the column in this shape, it uses
+// extentOf returns the width that a column needs in the presets. If no preset has the column in this shape, it uses
 // the extent of the same place as a single value or as a row of slots.
 func (v *survey) extentOf(c *column) extent {
 	for _, key := range []string{c.surveyKey(), c.ID() + singleValueSuffix, c.ID()} {

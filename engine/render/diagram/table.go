@@ -69,7 +69,7 @@ func declaredRowKeys(drawing scene.Scene) (keys []string) {
 	return keys
 }
 
-// replicasOf returns the nodes of a scene that the stage draws as rows.
+// replicasOf returns the nodes of a scene that the diagram draws as rows.
 func (s *Diagram) replicasOf(drawing scene.Scene) []scene.Node {
 	return slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return !slices.Contains(s.replicas, n.Key) })
 }
@@ -123,7 +123,7 @@ func (s *Diagram) placesIn(drawing scene.Scene, p scene.Place) (places []scene.P
 	return places
 }
 
-// newTable chooses the stage's layout, and returns the table of its replicas, or nil if it has only cards.
+// newTable chooses the diagram's layout, and returns the table of its replicas, or nil if it has only cards.
 func (r *renderer) newTable() *table {
 	t := &table{replicas: r.replicasOf(r.Scene), failing: cmp.Or(r.survey.failing[r.shape], r.survey.failing[""])}
 	columns := r.newColumns(t.replicas)
@@ -175,7 +175,7 @@ func (r *renderer) omitsColumn(t *table, c *column) bool {
 	return !r.isOutlined(t, c) && !r.hasBadgeIn(t, c)
 }
 
-// measure gives a column the room that it needs in any step of the presets.
+// measure gives a column the width that it needs in any step of the presets.
 func (r *renderer) measure(c *column) {
 	c.extent = r.survey.extentOf(c).holding(c, c.initial)
 	c.hasSign = c.isCompared && !r.OmitsSigns
@@ -237,7 +237,7 @@ func groupPipelines(columns []*column) (groups [][]*column) {
 	return groups
 }
 
-// chooseFirstSection divides the groups of columns between the row and the fold. If all fit the room, all go into the
+// chooseFirstSection divides the groups of columns between the row and the fold. If all fit into width, all go into the
 // row. Otherwise the row gets the first group, and the group with the failing place even if that is a little too
 // wide. While there is room, it then gets groups with a compared place, and then groups with an essential place.
 func chooseFirstSection(groups [][]*column, failing string, width textwidth.Em) (first, later []*column) {

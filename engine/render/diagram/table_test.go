@@ -69,7 +69,7 @@ func eachRandomRun(t *testing.T, runs int, check func(t *testing.T, result *anal
 	}
 }
 
-// frameElement matches the elements that give the stage its shape, and movingClass those of their
+// frameElement matches the elements that give the diagram its shape, and movingClass those of their
 // classes that only colour them.
 var (
 	frameElement = regexp.MustCompile(`<div class="((?:replicas|rows|column|row|spare|node|place|tier)\b[^"]*)"( data-\w+="[^"]*")?`)
@@ -119,7 +119,7 @@ func testSignsFollowTheCells(t *testing.T, runs int) {
 			if shape := shapeOf(markup); step == 0 {
 				firstShape = shape
 			} else if shape != firstShape {
-				t.Fatalf("%s: the stage has changed its shape (-step 0 +step %d):\n%s", result.At, step, cmp.Diff(firstShape, shape))
+				t.Fatalf("%s: the diagram has changed its shape (-step 0 +step %d):\n%s", result.At, step, cmp.Diff(firstShape, shape))
 			}
 			replicas, columns := drawn.Table()
 			isSingleOM := s.ID == "hdds-17579" && !f.Trace.ComparesReplicas() // it declares its row

@@ -36,7 +36,7 @@ const (
 	laterSectionLines = 2
 )
 
-// An extent is the room that the contents of a column need.
+// An extent is the width that the contents of a column need.
 type extent struct {
 	slot    [firstSectionLines + 1]textwidth.Em // the width of one slot, or of a whole queue, indexed by its number of lines
 	head    [numbered + 1]textwidth.Em          // the width of the head of one slot, indexed by density

@@ -18,7 +18,7 @@ import (
 const (
 	tileForState     textwidth.Em = 4.5 // the width of a tile that says "applied"
 	tileForCommitted textwidth.Em = 5.5
-	tileSqueeze      textwidth.Em = 2 // the extra room of a row if the stage has no cards, since its gutter is then narrower
+	tileSqueeze      textwidth.Em = 2 // the extra width of a row if the diagram has no cards, since its gutter is then narrower
 	maxTileLines                  = 4 // including the lines of labels under the row
 )
 

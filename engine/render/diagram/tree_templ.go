@@ -1003,7 +1003,7 @@ func memberCaption(t scene.Tree) templ.Component {
 	})
 }
 
-// TreeLegend renders the legend for a stage with nested values. If hasLinks is true, it also
+// TreeLegend renders the legend for a diagram with nested values. If hasLinks is true, it also
 // explains the links to the step that last changed a value.
 func TreeLegend(hasLinks bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -8,7 +8,8 @@ import (
 )
 
 // A trip is the animation of a key event. Either something moves from one spot to another, or a check points at the
-// spot that decided its result. The stage only marks both ends, and static/js/motion/motion.js shows the way between them.
+// spot that decided its result. The diagram only marks both ends, and static/js/motion/motion.js shows
+// the way between them.
 type trip struct {
 	from, to spot // either may be the zero spot
 	isCheck  bool

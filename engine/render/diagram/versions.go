@@ -47,7 +47,8 @@ func findNodeVersion(setup engine.Setup, t engine.Trace, step int, component str
 	return v
 }
 
-// labelVersions gives the nodes of a stage a line for their versions, if a patch switch cannot show those at every step.
+// labelVersions gives the nodes of a diagram a line for their versions, if a patch switch cannot show
+// those at every step.
 func (a *Annotator) labelVersions(s *Diagram, step int) {
 	setup := a.extended.Setup
 	trace := a.extended.Trace
@@ -78,7 +79,7 @@ func runsOtherFix(setup engine.Setup) bool {
 	return setup != unpatched && !differsOnlyByPatch(setup)
 }
 
-// ownVersionLabel returns the label with which the stage itself names the version of a node, as on a saved page. ok
+// ownVersionLabel returns the label with which the diagram itself names the version of a node, as on a saved page. ok
 // is false if the node needs no room for one, or if the page has controls for versions, which have their own label.
 func (r *renderer) ownVersionLabel(n scene.Node) (label string, ok bool) {
 	v, hasVersions := r.versions[n.Key]
@@ -109,7 +110,7 @@ func findUpgrade(setup engine.Setup, t engine.Trace, step int, component string)
 	if upgradedTo == nil {
 		return "", 0
 	}
-	_ = engine.Contain(func() { // the account of the run reports a panic
+	_ = engine.Contain(func() { // the result of the run reports a panic
 		key = upgradedTo(t.Steps[step].State, component)
 		since = step
 		for key != "" && since > 0 && upgradedTo(t.Steps[since-1].State, component) == key {

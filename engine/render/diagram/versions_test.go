@@ -50,7 +50,7 @@ func TestNodeVersion(t *testing.T) {
 
 var versionLabels = regexp.MustCompile(`class="ver[ "][^>]*>([^<]*)`)
 
-// TestDiagramWithoutControlsNamesVersions renders stages as a saved page does.
+// TestDiagramWithoutControlsNamesVersions renders diagrams as a saved page does.
 func TestDiagramWithoutControlsNamesVersions(t *testing.T) {
 	for _, c := range []struct {
 		name, link string

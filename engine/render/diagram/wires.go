@@ -85,13 +85,13 @@ func verticalWire(x, tail float64, label string) wire {
 }
 
 // withLabelInward returns a copy of the vertical arrow w with its label moved. The label is raised above the first
-// arrow that runs sideways. Near an edge of the stage it faces inward, so that it is not cut off.
+// arrow that runs sideways. Near an edge of the diagram it faces inward, so that it is not cut off.
 func (w wire) withLabelInward() wire {
-	const width = 26 // percent
+	const margin = 26 // percent
 	switch {
-	case w.x1 < width:
+	case w.x1 < margin:
 		w.anchor = "start"
-	case w.x1 > 100-width:
+	case w.x1 > 100-margin:
 		w.anchor = "end"
 	}
 	w.lane = laneHeights[len(laneHeights)-1] // above the first arrow that runs sideways

@@ -152,7 +152,7 @@ func shownCalls(code *Code) string {
 }
 
 // TestCallAtGoodEnd checks that a patched run ends beside the call that has let it end well, on the
-// step page and in a lesson.
+// step page and in a walkthrough.
 func TestCallAtGoodEnd(t *testing.T) {
 	for _, c := range []struct{ id, preset, want string }{
 		{"hdds-17458", "report", "om2@29:await"},

@@ -15,7 +15,7 @@ import (
 type Diagram struct {
 	Lanes []string // components, the first one on top
 	Steps []Step   // one after the other
-	Rows  []Row    // properties, those that are broken in the run first
+	Rows  []Row    // properties, those that are violated in the run first
 	At    int      // the step that is shown; what comes after it is ahead
 	// Loop is an earlier step whose state equals the run's last state, or -1 if the run does not end in a loop.
 	Loop int
@@ -30,7 +30,7 @@ type Step struct {
 	Lane             int // of the component whose event it is
 	Brief            string
 	Sign             engine.Sign
-	Missed, Breaking bool // the event did not happen; it breaks a property
+	Missed, Breaking bool // the event did not happen; it violates a property
 	Arrows           []Arrow
 	Forks            int // branches that leave the run after it
 }
@@ -165,11 +165,11 @@ func findLoopStart(t engine.Trace) int {
 }
 
 // propertyRows returns a row for each property that a step can say something about. Those that
-// break in the run come first, the earliest on top, so that no window hides them.
+// are violated in the run come first, the earliest on top, so that no window hides them.
 func propertyRows(t engine.Trace, from, to int) []Row {
 	type row struct {
 		Row
-		first int // step at which it breaks
+		first int // step at which it is first violated
 	}
 	var all []row
 	for i, v := range t.Steps[0].Verdicts {

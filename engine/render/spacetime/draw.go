@@ -242,7 +242,7 @@ func (p *pen) drawLoop() {
 }
 
 // drawPropertyRow draws a property as a thin line where all is well, and as a block where it is
-// broken.
+// violated.
 func (p *pen) drawPropertyRow(r Row, y int) {
 	for _, s := range r.Spans {
 		x := (s.From - p.d.Steps[0].N) * p.column

@@ -41,7 +41,7 @@ func (s Step) label() string {
 	return s.Brief
 }
 
-// wrapText breaks a text between its words into lines of at most room pixels. A word that is wider
+// wrapText breaks a text between its words into lines of at most width pixels. A word that is wider
 // has a line of its own.
 func wrapText(text string, width int) []string {
 	var lines []string

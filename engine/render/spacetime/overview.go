@@ -9,7 +9,7 @@ import (
 
 // Overview returns a whole run as an SVG strip of any width. It has a tick for each event in the
 // row of its lane, and marks the steps of the diagram, the step that is shown, and where properties
-// break.
+// are violated.
 func Overview(components []engine.Component, t engine.Trace, at, from, to int) string {
 	const wide, row = 1000, 5 // units; the width is stretched
 	lanes := laneComponents(components, t)

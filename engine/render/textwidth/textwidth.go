@@ -12,13 +12,13 @@ import (
 	"unicode"
 )
 
-// Em is a width in units of the stage's font size.
+// Em is a width in units of the diagram's font size.
 type Em float64
 
 // Widest is the largest width for which stage.css has a container query.
 const Widest Em = 108
 
-// Of estimates the width of a line in the stage's font, erring on the wide side.
+// Of estimates the width of a line in the diagram's font, erring on the wide side.
 func Of(text string) Em {
 	var width Em
 	for _, r := range text {

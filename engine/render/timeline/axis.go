@@ -17,11 +17,11 @@ const (
 	maxSlots    = 48  // with more texts than this, the steps are evenly spaced
 )
 
-// A slot is the room that a text needs on its lane, to the left and to the right of its step.
+// A slot is the width that a text needs on its lane, to the left and to the right of its step.
 type slot struct {
 	step, lane  int
 	left, right float64
-	isOptional  bool // it shrinks to the room of a dot if the other texts need more
+	isOptional  bool // it shrinks to the width of a dot if the other texts need more
 	isOnBand    bool // the text is on the band, so steps on the lanes above need not keep clear of it
 }
 
@@ -82,12 +82,12 @@ func shrink(slots []slot) (hasShrunk bool) {
 // newGrowingAxis is like newAxis, but leaves room at its end. While there is enough of that, a new step
 // hardly moves the earlier ones.
 func newGrowingAxis(slots []slot, last int) axis {
-	const width = 1.06
+	const growth = 1.06
 	slices.SortStableFunc(slots, func(a, b slot) int { return cmp.Compare(a.step, b.step) })
-	if a := (spacing{dot: 1.2, reserved: 1}).pack(slots, last); a.width()*width <= designWidth {
+	if a := (spacing{dot: 1.2, reserved: 1}).pack(slots, last); a.width()*growth <= designWidth {
 		return a.dividedBy(designWidth)
 	}
-	return newAxis(slots, last).dividedBy(width)
+	return newAxis(slots, last).dividedBy(growth)
 }
 
 func (a axis) dividedBy(width float64) axis {

@@ -12,7 +12,7 @@ import (
 // The server cannot know the width of the lanes. So it fits the dots and their texts into each of several
 // widths, and container queries choose among the results.
 
-// widthTiers are those widths. The stage's style sheet has a query for each.
+// widthTiers are those widths. The diagram's style sheet has a query for each.
 var widthTiers = []textwidth.Em{18, 22, 24, 26, 28, 32, 36, 40, 44, 48, 52, 56, 60, 64, 68, 72, 76, 84, 96, 108}
 
 const (

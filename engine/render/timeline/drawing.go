@@ -84,7 +84,7 @@ type layout struct {
 	isStacked bool
 }
 
-// Render returns the timeline as HTML. It needs the style sheet of the stage.
+// Render returns the timeline as HTML. It needs the style sheet of the diagram.
 func (d Drawing) Render() templ.Component { return d.layOut().render() }
 
 // ShareAxis changes the drawings so that a step has the same position in all of them.

@@ -39,9 +39,9 @@ func newName(e Event, lane, shelf int) *name {
 	return n
 }
 
-// widthOf returns the room for a text in the type of the name.
+// widthOf returns the width of a text in the type of the name.
 func (n *name) widthOf(text string) float64 {
-	const padding, regularType = 0.6, 0.95 // stage.TextWidth allows for bold type
+	const padding, regularType = 0.6, 0.95 // textwidth.Of allows for bold type
 	if n.look == plain {
 		return regularType*float64(textwidth.Of(text)) + padding
 	}

@@ -142,7 +142,7 @@ func (r *Run) blames(step int) bool {
 	return r.extended.At(step) == analysis.Failed
 }
 
-// newViolation returns a promised property that step n violates and the step before did not.
+// newViolation returns a required property that step n violates and the step before did not.
 func (r *Run) newViolation(n int) (engine.Verdict, bool) {
 	return r.newViolationWhere(n, func(string) bool { return true })
 }

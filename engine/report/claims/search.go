@@ -77,7 +77,7 @@ func searchProperties(ctx context.Context, u engine.Setup, properties []string, 
 	return seen, nil
 }
 
-// formatAnswer returns an answer in short, such as "agreement broken at step
+// formatAnswer returns an answer in short, such as "agreement violated at step
 // 15".
 func formatAnswer(a explore.Answer) string {
 	if !a.Found() {

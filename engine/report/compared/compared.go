@@ -35,9 +35,9 @@ type Run struct {
 	Build  string // "Ozone 2.2.0", or "Ozone master 78d5650c"
 	// Patched reports whether a component ran a fix. That is our implementation, not the ticket's.
 	Patched bool
-	// Reproduced reports whether the build did what the preset shows: its harm, or the absence of harm.
+	// Reproduced reports whether the build did what the preset shows: its failure, or the absence of one.
 	Reproduced bool
-	// Fixed reports that a preset which shows the bug was run with the patch instead, and did no harm.
+	// Fixed reports that a preset which shows the bug was run with the patch instead, and did not fail.
 	// Then Patched is true, and Reproduced is false.
 	Fixed bool
 	// Change says how the run differed from the preset, as a clause without parentheses. It is empty

@@ -11,7 +11,7 @@ import (
 )
 
 // Nearest returns a warning of the finding that has most in common with a run that the patch fixes, and the preset
-// that shows the finding. rule is the property that the run violates unpatched. What the report's main runs have too
+// that shows the finding. property is the one that the run violates unpatched. What the report's main runs have too
 // does not count, so the result is "" until a reader chooses a setting that belongs to a finding. The warning has the
 // form of [Warning].
 func Nearest(setup engine.Setup, property string) (warning, preset string) {

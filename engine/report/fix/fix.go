@@ -34,14 +34,14 @@ type Case struct {
 // Judgement is the answer for one report.
 type Judgement struct {
 	Property string // the property by which the patch is judged; empty if the report names none
-	Title    string // of the rule
-	Bug      Answer // whether the shipped version breaks the rule
+	Title    string // of the property
+	Bug      Answer // whether the unpatched version violates the property
 	Steps    int    // length of the shortest run that does
 	HasPatch bool
 	Merged   bool    // the patch is more than a proposal
-	Fixed    Answer  // whether the patched version always keeps the rule and the safeguards
-	Proofs   []Proof // of the rule, and then of each safeguard
-	// Regressions has the titles of other rules that fail only with the patch, such as "A write can
+	Fixed    Answer  // whether the patched version always satisfies the property and the safeguards
+	Proofs   []Proof // of the property, and then of each safeguard
+	// Regressions has the titles of other properties that fail only with the patch, such as "A write can
 	// succeed". A patch with any is no plain fix, even if Fixed is Yes.
 	Regressions []string
 	States      int    // that the search of the patched version found
@@ -82,7 +82,7 @@ func New(s *engine.Scenario) *Case {
 	return c
 }
 
-// propertyTitle returns the title of a rule, or "" if the setup does not have it.
+// propertyTitle returns the title of a property, or "" if the setup does not have it.
 func propertyTitle(setup engine.Setup, property string) string {
 	m := setup.Machine()
 	for _, v := range m.Check(m.Start()) {
@@ -95,8 +95,8 @@ func propertyTitle(setup engine.Setup, property string) string {
 
 // Judge answers with what searches have found by now.
 //
-// It does not matter whether a property is promised. If the patched version violates a property that nobody
-// promised, that is still a failure. The patch then counts as not fixing the bug, or as having a known limitation.
+// It does not matter whether a property is required. If the patched version violates an optional property,
+// that is still a failure. The patch then counts as not fixing the bug, or as having a known limitation.
 func (c *Case) Judge(found Found) Judgement {
 	j := Judgement{Property: c.property, Title: c.title, HasPatch: c.hasPatch, Merged: c.merged, stated: c.stated}
 	if r, ok := found(c.unpatched); ok {
@@ -129,7 +129,7 @@ func (c *Case) Judge(found Found) Judgement {
 	return j
 }
 
-// isRegression reports whether a promised property fails only with the patch. The properties by which the patch is
+// isRegression reports whether a required property fails only with the patch. The properties by which the patch is
 // judged do not count. A reachable-property that the patch makes unreachable is a regression, unless it is known
 // to be unreachable without the patch too.
 func (c *Case) isRegression(a explore.Answer, found Found) bool {
@@ -140,12 +140,12 @@ func (c *Case) isRegression(a explore.Answer, found Found) bool {
 	return unpatched == No || unpatched == Unknown && a.Kind == engine.KindReachable
 }
 
-// isProofProperty reports whether a rule is one of those by which the patched setup is judged.
+// isProofProperty reports whether a property is one of those by which the patched setup is judged.
 func (c *Case) isProofProperty(property string) bool {
 	return slices.ContainsFunc(c.proofs, func(p Proof) bool { return p.Property == property && p.Setup == c.patched })
 }
 
-// isViolated reports whether a search has shown that a rule can break.
+// isViolated reports whether a search has shown that a property can be violated.
 func isViolated(a explore.Answer) Answer {
 	switch {
 	case a.Failed():
@@ -156,7 +156,7 @@ func isViolated(a explore.Answer) Answer {
 	return Unknown
 }
 
-// canBreak reports whether the search of a setup has shown that a rule can break.
+// canBreak reports whether the search of a setup has shown that a property can be violated.
 func canBreak(found Found, setup engine.Setup, property string) Answer {
 	r, searched := found(setup)
 	if a, ok := r.Answer(property); searched && ok {

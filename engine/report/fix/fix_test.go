@@ -124,7 +124,7 @@ func TestReports(t *testing.T) {
 			t.Errorf("%s: Unsure = %d, want 0", id, j.Unsure)
 		}
 		if j.Property != want.property {
-			t.Errorf("%s: Rule = %q, want %q", id, j.Property, want.property)
+			t.Errorf("%s: Property = %q, want %q", id, j.Property, want.property)
 		}
 		if !strings.HasSuffix(answer.Says, want.ending) {
 			t.Errorf("%s: the verdict is %q, want it to end in %q", id, answer.Says, want.ending)
@@ -296,7 +296,7 @@ func TestFailureIsComparedWithUnpatched(t *testing.T) {
 	}
 }
 
-// TestNoFixWithoutABug gives the shipped version the results of the patch.
+// TestNoFixWithoutABug gives the unpatched version the results of the patch.
 func TestNoFixWithoutABug(t *testing.T) {
 	s := engine.Find(scenarios.All(), "hdds-16092")
 	patched, _ := s.Named("patched")
@@ -308,7 +308,7 @@ func TestNoFixWithoutABug(t *testing.T) {
 	}
 }
 
-// TestPatchThatStopsTheSystem gives the patch results in which one more rule fails.
+// TestPatchThatStopsTheSystem gives the patch results in which one more property fails.
 func TestPatchThatStopsTheSystem(t *testing.T) {
 	s := engine.Find(scenarios.All(), "hdds-17458")
 	unpatched, _ := s.Unpatched()
@@ -323,7 +323,7 @@ func TestPatchThatStopsTheSystem(t *testing.T) {
 		{"delete-succeeds", engine.NotReached, []engine.Setup{patched}, true},
 		{"progress", engine.Broken, []engine.Setup{patched}, true},
 		{"delete-succeeds", engine.NotReached, []engine.Setup{unpatched, patched}, false},
-		{"log-function", engine.Broken, []engine.Setup{patched}, false}, // it breaks as shipped, too
+		{"log-function", engine.Broken, []engine.Setup{patched}, false}, // the unpatched version violates it too
 	} {
 		var title string
 		j := fix.New(s).Judge(func(u engine.Setup) (explore.Result, bool) {

@@ -10,11 +10,11 @@ import (
 	"interleave/engine/sentences"
 )
 
-// Open is a known limit of a patch: harm that remains with it, or that it adds.
+// Open is a known limitation of a patch: a failure that remains with it, or that it adds.
 type Open struct {
 	Says      string // a sentence
-	Property  string // property that breaks
-	Title     string // of the rule
+	Property  string // the property that is violated
+	Title     string // of the property
 	Setup     engine.Setup
 	Preset    string          // that shows it; if empty, Schedule does
 	Schedule  engine.Schedule // from a search
@@ -32,11 +32,11 @@ type Origin int
 // The origins of a limit.
 const (
 	NotCompared    Origin = iota // the setup has not been searched without the patch
-	AsBefore                     // the same run breaks the rule without the patch
-	ByAnotherRun                 // the rule breaks without the patch, but not in this run
-	NewWithPatch                 // a complete search shows that the rule holds without the patch
-	WorseWithPatch               // the same run breaks the rule without the patch, but in fewer places
-	Cost                         // the patch adds it, and it breaks no rule
+	AsBefore                     // the same run violates the property without the patch
+	ByAnotherRun                 // the property is violated without the patch, but not in this run
+	NewWithPatch                 // a complete search shows that the property holds without the patch
+	WorseWithPatch               // the same run violates the property without the patch, but in fewer places
+	Cost                         // the patch adds it, and it violates no property
 )
 
 // IsAdded reports whether the patch adds a limit, or a part of it.
@@ -64,10 +64,10 @@ type limitPreset struct {
 	preset            engine.Preset
 	kind              Kind
 	setup, unpatched  engine.Setup
-	title             string // of its rule
-	violates          Answer // whether its run breaks the rule
+	title             string // of its property
+	violates          Answer // whether its run violates the property
 	violatesUnpatched Answer // whether the same events do so without the patch
-	isWorse           bool   // with the patch the rule names more cells
+	isWorse           bool   // with the patch the property names more cells
 }
 
 func newLimit(p engine.Preset, kind Kind, setup engine.Setup, events engine.Schedule) limitPreset {
@@ -81,7 +81,7 @@ func newLimit(p engine.Preset, kind Kind, setup engine.Setup, events engine.Sche
 	return l
 }
 
-// withoutPatch returns a setup with the same settings and the shipped versions.
+// withoutPatch returns a setup with the same settings and the unpatched versions.
 func withoutPatch(setup engine.Setup) engine.Setup {
 	if base := compare.Baseline(setup); base.Relation == compare.Unpatched {
 		return base.Setup
@@ -131,7 +131,7 @@ func classifyLimitOrigin(sameRun Answer, found Found, unpatched engine.Setup, pr
 	return map[Answer]Origin{Yes: ByAnotherRun, No: NewWithPatch}[canBreak(found, unpatched, property)]
 }
 
-// undeclaredLimits returns the promised rules that the patched setup itself breaks, unless a
+// undeclaredLimits returns the required properties that the patched setup itself violates, unless a
 // preset shows a limit in that setup.
 func (c *Case) undeclaredLimits(r explore.Result, known []Open, found Found) []Open {
 	if slices.ContainsFunc(known, func(o Open) bool { return o.Setup == c.patched }) {

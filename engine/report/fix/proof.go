@@ -10,7 +10,7 @@ import (
 	"interleave/engine/explore"
 )
 
-// Proof holds the result of a search for one of the rules that the patch must keep.
+// Proof holds the result of a search for one of the properties that the patch must keep.
 type Proof struct {
 	Property, Title string
 	Setup           engine.Setup // that has the patch
@@ -19,7 +19,7 @@ type Proof struct {
 	States          int // that the search has found
 }
 
-// newProofs returns the rule by which the patch is judged and the safeguards, without results.
+// newProofs returns the property by which the patch is judged and the safeguards, without results.
 func (c *Case) newProofs(s *engine.Scenario) []Proof {
 	all := []Proof{{Property: c.property, Title: c.title, Setup: c.patched}}
 	for _, g := range s.Safeguards {
@@ -37,7 +37,7 @@ func (c *Case) newProofs(s *engine.Scenario) []Proof {
 }
 
 // evaluateProofs returns the proofs with their results, and whether the patch keeps all their
-// rules.
+// properties.
 func (c *Case) evaluateProofs(found Found) (proofs []Proof, fixed Answer) {
 	proofs = slices.Clone(c.proofs)
 	fixed = Yes
@@ -55,7 +55,7 @@ func (c *Case) evaluateProofs(found Found) (proofs []Proof, fixed Answer) {
 	return proofs, fixed
 }
 
-// describeProofs says which rules hold in how many states, with one sentence for each setup.
+// describeProofs says which properties hold in how many states, with one sentence for each setup.
 func describeProofs(proofs []Proof) string {
 	var all []string
 	for i, p := range proofs {
@@ -85,7 +85,7 @@ func (p Proof) settingsPrefix() string {
 	return "With " + p.Settings + ", "
 }
 
-// QuoteProperties lists the titles of rules in a sentence: “A”, “B” and “C”.
+// QuoteProperties lists the titles of properties in a sentence: “A”, “B” and “C”.
 func QuoteProperties(titles []string) string {
 	if last := len(titles) - 1; last > 0 {
 		return "“" + strings.Join(titles[:last], "”, “") + "” and “" + titles[last] + "”"

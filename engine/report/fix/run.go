@@ -15,7 +15,7 @@ func Violates(t engine.Trace, property string) Answer {
 
 // findViolation is like [Violates], and also returns the cells that show the first violation.
 func findViolation(t engine.Trace, property string) (Answer, []string) {
-	answer := Unknown // another run may break a rule that must always hold
+	answer := Unknown // another run may violate an invariant
 	for _, v := range t.Steps[0].Verdicts {
 		if v.Property == property && v.Kind == engine.KindEventually {
 			if continued, settled := analysis.Continue(t); settled >= 0 {

@@ -20,18 +20,18 @@ func Scope(setup engine.Setup) string {
 	return ""
 }
 
-// Failure is a declared setup in which a version breaks a rule.
+// Failure is a declared setup in which a version violates a property.
 type Failure struct {
 	Setup     engine.Setup
 	Settings  string         // in which it differs from the setup that was asked about: "threads=2"
-	Answer    explore.Answer // of the first rule that breaks, promised ones first
+	Answer    explore.Answer // of the first violated property, required ones first
 	Unpatched engine.Setup   // the same settings without the patch
-	// AlsoUnpatched says whether that rule can break there, too.
+	// AlsoUnpatched says whether the unpatched version can violate that property too.
 	AlsoUnpatched Answer
 }
 
 // FailuresElsewhere returns the declared setups that run the same code as setup with other
-// settings, and in which a search has broken a rule.
+// settings, and in which a search has found a violation.
 func FailuresElsewhere(setup engine.Setup, found Found) []Failure {
 	var all []Failure
 	s := setup.Scenario()
@@ -49,7 +49,7 @@ func FailuresElsewhere(setup engine.Setup, found Found) []Failure {
 	return all
 }
 
-// firstFailure returns the first promised rule that fails, or else the first of any.
+// firstFailure returns the first required property that fails, or else the first of any.
 func firstFailure(r explore.Result) (explore.Answer, bool) {
 	i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && !a.Optional })
 	if i < 0 {
@@ -98,7 +98,7 @@ func Settings(setup, base engine.Setup) string {
 	return strings.Join(words, ", ")
 }
 
-// CountFailures counts the promised rules that fail, and the rules without an answer.
+// CountFailures counts the required properties that fail, and the properties without an answer.
 func CountFailures(r explore.Result) (failed, undecided int) {
 	for _, a := range r.Answers {
 		switch {

@@ -17,7 +17,7 @@ import (
 //	small STATES           also search each declared setup and each preset's setup that
 //	                       has at most this many states
 //	MUTATION | WHY         a mutation that nothing notices, and why
-//	property NAME | WHY    a property that no mutation and no declared setup breaks
+//	property NAME | WHY    a property that no mutation and no declared setup violates
 //	claim ID | WHY         a claim that no mutation concerns
 //
 // A star in place of the action, or of what is changed, matches anything. Empty lines and lines that begin with #

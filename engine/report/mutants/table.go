@@ -11,11 +11,11 @@ import (
 	"interleave/engine/report/claims"
 )
 
-// Guard names what breaks a property or changes the answer to a claim. It
+// Guard names what violates a property or changes the answer to a claim. It
 // proves that the check can fail.
 type Guard struct {
 	Name string // "property agreement" or "claim 17458-05"
-	By   string // a setup, a mutation, or the claim's counter; empty: nothing does
+	By   string // a setup, a mutation, or the claim's control run; empty: nothing does
 }
 
 func (g Guard) String() string {
@@ -27,7 +27,7 @@ func (g Guard) String() string {
 
 // Guards returns, for each property and each claim, what makes it fail. For a property it looks at the unchanged
 // setups first, and then at notices. At last it searches the mutants in the setups of the notes. A claim always
-// has a control run (its counter), in which the same question has another answer.
+// has a control run, in which the same question has another answer.
 func (l *Lab) Guards(ctx context.Context, notices []Notice) ([]Guard, error) {
 	by, err := l.findWhatViolatesProperties(ctx, notices)
 	if err != nil {
@@ -72,7 +72,7 @@ func (l *Lab) propertyNames() []string {
 }
 
 // findWhatViolatesProperties returns for each property the first setup or
-// mutation that breaks it, or makes it unreachable.
+// mutation that violates it, or makes it unreachable.
 func (l *Lab) findWhatViolatesProperties(ctx context.Context, notices []Notice) (map[string]string, error) {
 	by := map[string]string{}
 	note := func(answers []explore.Answer, complete bool, what string) {

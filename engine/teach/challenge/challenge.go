@@ -99,7 +99,7 @@ func Changed(c engine.Posed, setup engine.Setup) []engine.Assignment {
 	return all
 }
 
-// describeFailure returns why a run fails, or "" if it does not. A run fails if it violates a promised property, or
+// describeFailure returns why a run fails, or "" if it does not. A run fails if it violates a required property, or
 // if the property c.Completes is not met in the end. Events that cannot happen are ignored.
 func describeFailure(c engine.Posed, t engine.Trace) string {
 	if n := compare.FirstViolation(t, ""); n >= 0 {

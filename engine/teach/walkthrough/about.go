@@ -19,8 +19,8 @@ type About struct {
 	Short       bool     // it is part of the short version
 	Summary     bool     // it sums up what the chapters before it have shown
 	Maintainers bool     // it comes after the summary, for those who work on the code
-	Overview    bool     // it shows the parts of Ozone in place of the stage
-	Unchecked   bool     // a reader wrote it, and a draft need not compare its words with the stage
+	Overview    bool     // it shows the parts of Ozone in place of the diagram
+	Unchecked   bool     // a reader wrote it, and a draft need not compare its words with the diagram
 	Was         []int    // the numbers that old links use for this chapter
 	WasNamed    []string // the names that old links use for it
 	// WasShowing has, for some of those names, the digests of the states before and after the reader's turn.

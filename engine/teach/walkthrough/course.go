@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// primerFile names the story that teaches the basics of all lessons, on a passing run of its
+	// primerFile names the story that teaches the basics of all walkthroughs, on a passing run of its
 	// scenario. The names of its chapters begin with primerPrefix, so that they can share the
 	// addresses of the scenario's walkthrough.
 	primerFile   = "primer"
@@ -32,7 +32,7 @@ type CoursePart struct {
 	IsPrimer bool
 }
 
-// Course lists the lessons of some scenarios in the order in which they are taught: primers, then
+// Course lists the walkthroughs of some scenarios in the order in which they are taught: primers, then
 // walkthroughs by the places that they declare, then the others. It leaves out what cannot be
 // opened.
 func Course(all []*engine.Scenario) []CoursePart {

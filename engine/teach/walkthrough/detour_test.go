@@ -99,7 +99,7 @@ func TestDetourFaults(t *testing.T) {
 	const events = "s2.f2.f2.f2.e2.e2.e2.a2"
 	for _, c := range []struct{ from, to, says string }{
 		{events, "s2.f2.f2.f2.a2", "walk.txt:9: the rival must be harmless"}, // flushed, but not evicted
-		{events, "s1", "the rival must be harmless"},                         // only its tail does harm
+		{events, "s1", "the rival must be harmless"},                         // only its tail fails
 		{events, "a2.s2", "the rival begins with a2"},
 		{events, "s2.e2", "the event e2 of the rival cannot happen"},
 		{events, "s2.nothing", `has no event "nothing"`},

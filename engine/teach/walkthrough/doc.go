@@ -24,12 +24,12 @@
 //
 //   - short: the chapter is part of the short version.
 //   - summary: it ends the main part, with four lines: **Failure:** (or **Harm:**), **Cause:**,
-//     **Fix:** and **In general:**. It leads to the lesson's tasks. Without those, it leads to the first
+//     **Fix:** and **In general:**. It leads to the walkthrough's tasks. Without those, it leads to the first
 //     challenge that has a Solution, and then to the first one in the setup "patched".
 //   - maintainers: it is for people who work on the code, and must follow a summary.
 //   - unchecked: its numbers and values are not checked. Saved notes use this; only a draft may.
 //   - was 2 moved: old links to chapter 2 and to the chapter "moved" lead here, and say that the
-//     lesson has changed. Write it last. With the digests of that chapter before and after its turn,
+//     walkthrough has changed. Write it last. With the digests of that chapter before and after its turn,
 //     moved=5f0c,7a1b, they open at the same state instead, if this chapter plays it.
 //
 // # Text
@@ -49,7 +49,7 @@
 //     of components, it also lists all of those. It may name places that only the patched version has.
 //     Keep the order that Run has, so that no two places swap between chapters. A narrow card of which only single
 //     values remain is drawn as a strip above the others.
-//   - {{lesson 2}}, in the first chapter, is the position in the course. Lessons without one come last.
+//   - {{lesson 2}}, in the first chapter, is the position in the course. Walkthroughs without one come last.
 //     {{lesson 2 | linearizability}} also names the topic for the list of walkthroughs.
 //   - {{elsewhere Question | Answer}}, in the summary, asks about another system. The answer is folded.
 //     Both are Markdown without marks, and nothing checks them.
@@ -58,7 +58,7 @@
 // # Pointing
 //
 // By default "show" outlines its places, and each name of a place in the text points at that place.
-// In a lesson that has a line {{outlines …}}, the author chooses both:
+// In a walkthrough that has a line {{outlines …}}, the author chooses both:
 //
 //   - {{outlines m1 WAL, m2 Revision}} outlines these places, before or after the reader's turn,
 //     depending on where it stands. "show" then only keeps its places from being dimmed.
@@ -155,6 +155,6 @@
 //
 // # The primer
 //
-// stories/primer.txt has the same format, and comes before all lessons. The names of its chapters
+// stories/primer.txt has the same format, and comes before all walkthroughs. The names of its chapters
 // begin with "primer-". A chapter with the option "overview" shows Ozone's components instead of the diagram.
 package walkthrough

@@ -11,7 +11,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// introduceMark begins a line that names what the stage draws from here on:
+// introduceMark begins a line that names what the diagram shows from here on:
 //
 //	{{introduces Raft log, flushed, scm}}
 const introduceMark = "{{introduces "
@@ -37,7 +37,7 @@ func (p Part) OmitsNode(n scene.Node) bool {
 	return slices.Contains(p.omitted, n.Key) || namesNodes && !slices.Contains(p.drawn, n.Key)
 }
 
-// Drawn returns the places of a node that the stage does not omit, in the order of a line {{draws …}}. An arrow
+// Drawn returns the places of a node that the diagram does not omit, in the order of a line {{draws …}}. An arrow
 // remains only if it still leads to the same place, directly or through a queue that the line has put between the two.
 func (p Part) Drawn(n scene.Node) []scene.Place {
 	places := slices.DeleteFunc(slices.Clone(n.Places), p.Omits)
@@ -66,7 +66,7 @@ func followsIn(n scene.Node, place, next scene.Place) bool {
 	return i < len(n.Places) && n.Places[i].ID() == next.ID()
 }
 
-// IsArranged reports whether a line {{draws …}} has chosen what the stage omits.
+// IsArranged reports whether a line {{draws …}} has chosen what the diagram omits.
 func (p Part) IsArranged() bool { return p.drawn != nil }
 
 // keepArrangements lets a line {{draws …}} apply to the following main chapters too, until one has its own line. A
@@ -143,7 +143,7 @@ func (p Part) IsBlankMark(m scene.Mark) bool { return slices.Contains(p.blank, l
 func labelWithoutNumber(m scene.Mark) string { return strings.TrimRight(m.Label, " 0123456789–") }
 
 // readIntroducedAndOmitted records in p the names that the blocks from..to-1 introduce, omit or outline. It
-// is an error if the stage of p lacks one of them.
+// is an error if the diagram of p lacks one of them.
 func (r reader) readIntroducedAndOmitted(p *Part, from, to int) error {
 	for i := from; i < to; i++ {
 		for line := range strings.Lines(r.blocks[i].Text) {

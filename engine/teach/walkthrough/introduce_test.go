@@ -33,7 +33,7 @@ const introductions = `## The harm
 > run to 16
 `
 
-// missing returns what the stage of a part does not draw of om1.
+// missing returns what the diagram of a part does not draw of om1.
 func missing(p walkthrough.Part) string {
 	drawing, _ := p.Trace().Scene(p.At.Step)
 	var names []string

@@ -13,7 +13,7 @@ import (
 // movePrefix begins the line that hands the next command to the reader.
 const movePrefix = "! "
 
-// A Move is an action that the reader takes on the stage: pressing an event, or flipping a patch
+// A Move is an action that the reader takes on the diagram: pressing an event, or flipping a patch
 // switch.
 type Move struct {
 	Text     string          // what to do; Markdown with marks, filled in by Chapter.Before

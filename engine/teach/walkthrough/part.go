@@ -18,7 +18,7 @@ type Part struct {
 	At   address.Address // the state
 
 	shownCells []string // cells that its commands show
-	introduces []string // names of what the stage draws from here on
+	introduces []string // names of what the diagram shows from here on
 	blank      []string // names of what a later part introduces
 	omitted    []string // keys of places that are not drawn
 	drawn      []string // if not empty, only these places are drawn; if it has keys of nodes, only those nodes
@@ -34,7 +34,7 @@ func partFromScene(s *engine.Scenario, scene engine.StoryPosition) Part {
 }
 
 // NewPart returns a part with the state of an address and a text, for a walkthrough that has no
-// file. cells has the keys of the cells that the stage brings forward.
+// file. cells has the keys of the cells that the diagram brings forward.
 func NewPart(at address.Address, text string, cells ...string) Part {
 	trace := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step])
 	return Part{Text: text, At: at, shownCells: cells, trace: trace, view: trace.View(at.Step)}
@@ -106,7 +106,7 @@ type Mark struct {
 //	claim ID          "claim 10"
 //	figure ID TEXT    words of a claim, in which they stand: a figure that is the report's
 //	issue             "HDDS-17458"
-//	prose TEXT        the text itself, whose numbers are not about the stage: "Kafka 0.10"
+//	prose TEXT        the text itself, whose numbers are not about the diagram: "Kafka 0.10"
 //
 // The error says what the state does not have.
 func (p Part) Fill(mark string) (Mark, error) {

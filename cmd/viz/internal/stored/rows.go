@@ -11,7 +11,7 @@ import (
 	"interleave/engine/report/checktable"
 )
 
-// rowFactor multiplies the limits of a search for a row of Check, as [verdicts.CheckReport] does.
+// rowFactor multiplies the limits of a search for a row of Check, as [results.CheckReport] does.
 const rowFactor = 2
 
 // SearchRows searches the setups of Check's tables that s has no stored result for, adds the results to s, and

@@ -11,7 +11,7 @@ import (
 	"interleave/engine/value"
 )
 
-// itf is the Informal Trace Format of Apalache and Quint. It names no rule.
+// itf is the Informal Trace Format of Apalache and Quint. It names no property.
 var itf = newJSONFormat("trace in ITF", func(fields map[string]string) bool {
 	states := fields["states"]
 	isList := strings.HasPrefix(states, "[{") || strings.HasPrefix(states, "[]") || states == "["

@@ -11,7 +11,7 @@ import (
 	"interleave/engine/value"
 )
 
-// tlcJSON is the format that TLC writes with -dumpTrace json. It names no rule, and has no sets.
+// tlcJSON is the format that TLC writes with -dumpTrace json. It names no property, and has no sets.
 // Older versions have no object around the counterexample.
 var tlcJSON = newJSONFormat("JSON of TLC", func(fields map[string]string) bool {
 	if strings.HasPrefix(fields["counterexample"], "{") {

@@ -109,7 +109,7 @@ func NewLogger(cmd *cobra.Command, level slog.Level) *slog.Logger {
 }
 
 // VerdictSignAndWord returns a symbol with a trailing space, and a word, for a property's result o. An example
-// is "✓ " and "holds". A violated property that the setup does not require (unpromised) gives "○ " and
+// is "✓ " and "holds". A violated property that is optional in the setup gives "○ " and
 // "not required".
 func VerdictSignAndWord(o engine.Outcome, optional bool) (sign, word string) {
 	switch {

@@ -35,7 +35,7 @@ type Program struct {
 // cli.Main returns one of these exit codes.
 const (
 	ExitOK       = 0
-	ExitViolated = 1 // the command found a problem, such as a broken rule or a damaged store
+	ExitViolated = 1 // the command found a problem, such as a violated property or a damaged store
 	ExitUsage    = 2 // wrong use, an unknown name, or any other error
 	ExitUnknown  = 3 // the command ended without an answer, and found no problem
 	ExitPanic    = 4 // a model panicked, or failed to load

@@ -65,7 +65,7 @@ type MutantJSON struct {
 }
 
 // runMutants tries each mutant of s, a deliberately changed copy of its model, and prints whether the
-// change is detected. unexplained counts the undetected mutants, and the rules and claims that never
+// change is detected. unexplained counts the undetected mutants, and the properties and claims that never
 // fail, for which s gives no reason. threads is per search; 0 means one per processor.
 func runMutants(ctx context.Context, p *app.Program, s *engine.Scenario, threads int) (unexplained int, err error) {
 	lab, err := mutants.New(s)

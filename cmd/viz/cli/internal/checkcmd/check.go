@@ -29,7 +29,7 @@ type checkOptions struct {
 	runarg.FileOptions
 	all       string // allDeclared or allFull; empty to check one setup
 	from      bool   // begin at the state of the link
-	ask       string // a question to answer instead of checking the rules
+	ask       string // a question to answer instead of checking the properties
 	maxStates int
 	maxDepth  int
 	maxMemory float64 // GiB
@@ -158,7 +158,7 @@ func runCheck(p *app.Program, cmd *cobra.Command, o checkOptions, args []string)
 		if c, err = answerQuestion(p, cmd, o, at); err != nil {
 			return err
 		}
-	case at.Scenario.Origin == engine.OriginLog: // one run without rules, so there is nothing to search
+	case at.Scenario.Origin == engine.OriginLog: // one run without properties, so there is nothing to search
 		steps := len(at.Scenario.Run)
 		result := explore.Result{
 			States:      steps + 1,
@@ -253,7 +253,7 @@ type checkResult struct {
 	question *ask.Bound // nil if all rules were checked
 }
 
-// searchSetup checks all rules of a setup, or answers the question if one is given. It begins at the
+// searchSetup checks all properties of a setup, or answers the question if one is given. It begins at the
 // initial state, or with --from at the step that the address shows. With --simulate it tries random
 // runs instead of searching. It prints its progress to standard error.
 func searchSetup(p *app.Program, cmd *cobra.Command, o checkOptions, at address.Address, question *ask.Bound) checkResult {

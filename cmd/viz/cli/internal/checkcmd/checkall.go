@@ -99,7 +99,7 @@ func searchOrReuse(p *app.Program, cmd *cobra.Command, o checkOptions, at addres
 }
 
 // tableRow formats the result for the table of --all: the number of states, and a cell for each given
-// rule, such as "✓", or "✕ 7" for a rule that breaks after 7 events.
+// property, such as "✓", or "✕ 7" for a property that is violated after 7 events.
 func (c checkResult) tableRow(properties []string) string {
 	states := explore.Number(c.result.States)
 	if !c.result.Complete {

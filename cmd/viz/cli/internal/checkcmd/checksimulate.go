@@ -59,7 +59,7 @@ func (o simulateOptions) simulateFunc(setup engine.Setup) func(context.Context, 
 }
 
 // writeSimulationNote warns after a simulation that random runs prove nothing. After a search that
-// left a rule undecided, it suggests --simulate.
+// left a property undecided, it suggests --simulate.
 func (c checkResult) writeSimulationNote(out *app.TextBuilder) {
 	switch {
 	case c.result.Simulation != nil:

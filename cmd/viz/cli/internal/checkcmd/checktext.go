@@ -18,7 +18,7 @@ import (
 	"interleave/engine/verdict"
 )
 
-// Text formats the result for a terminal: the verdict of each rule, the counterexamples and a
+// Text formats the result for a terminal: the verdict of each property, the counterexamples and a
 // conclusion. For --ask and for opened files it returns a shorter summary.
 func (c checkResult) Text() string {
 	var out app.TextBuilder
@@ -87,7 +87,7 @@ func (c checkResult) writeMeanings(out *app.TextBuilder) {
 	}
 }
 
-// groupByRun groups the answers that have an example run. Broken rules with the same counterexample
+// groupByRun groups the answers that have an example run. Violated properties with the same counterexample
 // share a group, and every other answer is a group of its own.
 func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
 	for _, a := range answers {
@@ -152,7 +152,7 @@ func (c checkResult) writeAbstractProof(out *app.TextBuilder) {
 	}
 }
 
-// verdictPhrase returns the words that follow a rule's name above its example, such as "is violated".
+// verdictPhrase returns the words that follow a property's name above its example, such as "is violated".
 func (c checkResult) verdictPhrase(a explore.Answer) string {
 	p := c.judge(a)
 	switch {
@@ -250,7 +250,7 @@ func (c checkResult) conclusion() string {
 }
 
 // writeGraphSummary writes the size of a state graph and the shortest paths to its terminal
-// states. A graph has no rules.
+// states. A graph has no properties.
 func (c checkResult) writeGraphSummary(out *app.TextBuilder) {
 	r := c.result
 	size := r.Summary()

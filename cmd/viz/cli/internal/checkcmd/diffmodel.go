@@ -93,7 +93,7 @@ func writeModelFacts(p *app.Program, cmd *cobra.Command, file string, ids []stri
 
 // collectModelFacts searches each declared setup of s, replays each preset, and calls add with each
 // result. kind is "count", "verdict", "link" or "digest" (a hash of each step's view). subject names
-// the setup, the setup and a rule, or the preset.
+// the setup, the setup and a property, or the preset.
 func collectModelFacts(p *app.Program, cmd *cobra.Command, s *engine.Scenario, add func(kind, subject, value string)) error {
 	for _, n := range s.Setups {
 		setup, _ := s.Named(n.Name)

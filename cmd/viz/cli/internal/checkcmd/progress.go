@@ -11,7 +11,7 @@ import (
 	"interleave/engine/explore"
 )
 
-// announceViolatedAfter is how long a search must run before a broken rule is announced on a line of
+// announceViolatedAfter is how long a search must run before a violated property is announced on a line of
 // its own. A shorter search prints its result soon enough.
 const announceViolatedAfter = 3 * time.Second
 
@@ -23,12 +23,12 @@ const (
 )
 
 // progressPrinter shows the progress of a search. On a terminal it rewrites one line. Files and pipes
-// get only the announcements of broken rules, and other writers get nothing.
+// get only the announcements of violated properties, and other writers get nothing.
 type progressPrinter struct {
 	out       io.Writer
 	terminal  bool
 	setup     string
-	announced map[string]bool // broken rules that were already announced
+	announced map[string]bool // violated properties that were already announced
 }
 
 func newProgressPrinter(out io.Writer, setup string) *progressPrinter {

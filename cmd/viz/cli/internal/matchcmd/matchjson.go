@@ -131,7 +131,7 @@ func (m matchResult) JSON() any {
 }
 
 // addMatchingRun fills j from f, a run that matches the logs: its schedule and log lines, the lines
-// that it does not explain, and which rules are broken or can break later.
+// that it does not explain, and which properties are violated or can be violated later.
 func (m matchResult) addMatchingRun(j *MatchJSON, f match.Fit) {
 	linkTo := func(schedule engine.Schedule) *string {
 		link := m.link(schedule)

@@ -16,7 +16,7 @@ import (
 type matchResult struct {
 	lines      *match.Lines
 	found      match.Found
-	ahead      match.Ahead // rules that can break after the matching run
+	ahead      match.Ahead // properties that can be violated after the matching run
 	setupCount int         // number of candidate setups
 	base       string      // prefix of links
 }
@@ -90,8 +90,8 @@ func writeUnexplainedLines(out *app.TextBuilder, aside []match.Placed) {
 	}
 }
 
-// writeMatchingRun writes the run that matches the logs, the rules that matching runs break, and the
-// rules that can break afterwards.
+// writeMatchingRun writes the run that matches the logs, the properties that matching runs violate, and the
+// properties that can be violated afterwards.
 func (m matchResult) writeMatchingRun(out *app.TextBuilder, f match.Fit) {
 	t := engine.Replay(m.found.Setup.Machine(), f.Schedule)
 	for n := 1; n <= t.Len(); n++ {

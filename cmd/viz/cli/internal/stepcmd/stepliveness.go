@@ -25,7 +25,7 @@ func newStepSearch(ctx context.Context) func(engine.Setup) explore.Result {
 	}
 }
 
-// livenessResult is the search result for a setup's liveness rules, which one run cannot prove.
+// livenessResult is the search result for a setup's liveness properties, which one run cannot prove.
 type livenessResult struct {
 	explore.Result
 	isStored  bool

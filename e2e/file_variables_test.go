@@ -252,6 +252,6 @@ func TestRowsOnPaper(t *testing.T) {
 	tb.click(".aligned [aria-label=b] .unlike")
 	tb.see("print", "prefers-color-scheme", "light")
 	const breakInside = `getComputedStyle(document.querySelector(".stage:has(.aligned)")).breakInside`
-	want(t, "how a tall stage breaks", eval[string](tb, breakInside), "auto")
+	want(t, "how a tall diagram breaks", eval[string](tb, breakInside), "auto")
 	want(t, "the entries that take a whole row", eval[int](tb, `[...document.querySelectorAll(".aligned details > p")].filter((p) => p.checkVisibility()).length`), 1)
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// runAxe lists what the page violates, in full: a rule may be broken in many
+// runAxe lists what the page violates, in full: a rule may be violated in many
 // places, and each has to be found.
 const runAxe = `axe.run({
 	runOnly: %s,
@@ -22,7 +22,7 @@ const runAxe = `axe.run({
 	id: v.id, impact: v.impact, help: v.help, targets: v.nodes.map(n => n.target.join(" ")),
 })))`
 
-// axe fails the test for each accessibility rule that the page breaks, as it is
+// axe fails the test for each accessibility rule that the page violates, as it is
 // now: of all rules, or of those that are named. It needs a tab that runs
 // scripts.
 func axe(t testing.TB, tb *tab, rules ...string) {

@@ -100,11 +100,11 @@ func startClass(t *testing.T, address string) (teacher *tab, classroom string) {
 	return teacher, classroom
 }
 
-// TestClickOutlastsTheTeacher presses a control on a follower's page while the teacher removes it.
+// TestClickOutlastsTheTeacher presses a control on a student's page while the teacher removes it.
 func TestClickOutlastsTheTeacher(t *testing.T) {
 	t.Parallel()
 	teacher, classroom := startClass(t, at(common(t), "k=14&p=report"))
-	follower := newCountingTab(t, classroom)
-	clickAcrossAnswer(follower, "#on-a2", func() { teacher.press(kb.End) })
-	follower.shows("27")
+	student := newCountingTab(t, classroom)
+	clickAcrossAnswer(student, "#on-a2", func() { teacher.press(kb.End) })
+	student.shows("27")
 }

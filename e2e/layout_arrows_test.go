@@ -154,7 +154,8 @@ func TestMessageFromARowHasOneArrow(t *testing.T) {
 	}
 }
 
-// Where the diagram links a cause to its harm, a trip between the two gets no arrow of its own. A phone has no such link.
+// Where the diagram links a cause to its failure, a trip between the two gets no arrow of its own.
+// A phone has no such link.
 func TestLinkedCellsGetNoSecondArrow(t *testing.T) {
 	t.Parallel()
 	tb := frozenStep(newTab(t, scriptOn), "/s/hdds-16810?k=11&p=report", "")

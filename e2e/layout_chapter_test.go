@@ -6,7 +6,7 @@ import "testing"
 
 // TestPictureStays checks on a laptop that no place moves within an arrangement: not with a
 // button, a version or a result, and that a dimmed state keeps its fill.
-// TestOnePicture of package walkview compares the markup of all chapters.
+// TestOnePicture of package walkthroughview compares the markup of all chapters.
 func TestPictureStays(t *testing.T) {
 	t.Parallel()
 	base := common(t)

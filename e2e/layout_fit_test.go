@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// diagramFaults lists the texts of a stage that are cut, small, outside their box, on top of each other or
+// diagramFaults lists the texts of a diagram that are cut, small, outside their box, on top of each other or
 // crossed by a border, the entries of a log that do not stand under their numbers, and a failure that is out of sight.
 const diagramFaults = `(() => {
 	const out = [], texts = [], all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((e) => e.checkVisibility());
@@ -213,7 +213,7 @@ func TestLongQueue(t *testing.T) {
 	}
 }
 
-// TestNoticeMovesNothing checks that a notice about one request is in sight, and leaves the stage in its place.
+// TestNoticeMovesNothing checks that a notice about one request is in sight, and leaves the diagram in its place.
 func TestNoticeMovesNothing(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -224,7 +224,7 @@ func TestNoticeMovesNothing(t *testing.T) {
 	tb.open(base + "/s/hdds-17458?e=a2.a1")
 	without := eval[int](tb, top)
 	tb.open(base + "/s/hdds-17458?e=a2.a1&drawn=1.2")
-	want(t, "the top of the stage under a notice", eval[int](tb, top), without)
+	want(t, "the top of the diagram under a notice", eval[int](tb, top), without)
 	want(t, "whether the notice is in sight", eval[bool](tb, isInSight), true)
 }
 

@@ -27,7 +27,7 @@ const pressNext = `new Promise((done) => {
 	document.getElementById("go-forward").click();
 })`
 
-// belowTheBar is by how many pixels the stage reaches under the timeline, or the page under the window.
+// belowTheBar is by how many pixels the diagram reaches under the timeline, or the page under the window.
 const belowTheBar = `Math.ceil(Math.max(
 	document.querySelector(".stage").getBoundingClientRect().bottom - document.querySelector(".time").getBoundingClientRect().top,
 	document.documentElement.scrollHeight - innerHeight))`
@@ -46,7 +46,7 @@ func testNothingJumps(t *testing.T, p portion) {
 				tb.size(1280, 720)
 				openLive(tb, base+report)
 				if over := eval[int](tb, belowTheBar); over > 0 {
-					t.Errorf("at 1280 by 720 the stage is %d pixels too high", over)
+					t.Errorf("at 1280 by 720 the diagram is %d pixels too high", over)
 				}
 			}
 			random := enginetest.RandomRun(s, rand.New(rand.NewPCG(7, 6)))
@@ -67,7 +67,7 @@ func stepThrough(t *testing.T, tb *tab) {
 	first := eval[[]string](tb, boxes)
 	length := eval[int](tb, `+document.getElementById("view").dataset.length`)
 	if len(first) < 5 || length == 0 {
-		t.Fatalf("%s has no stage, or no run", tb.location())
+		t.Fatalf("%s has no diagram, or no run", tb.location())
 	}
 	const stepAndMeasure = pressNext + ".then(() => ({Boxes: " + boxes + ", Cut: " + diagramFaults + ".split('; ').filter(Boolean)}))"
 	cut := map[string]bool{}

@@ -101,7 +101,7 @@ func TestTasksAndEmbedNeedNoScrolling(t *testing.T) {
 	check("/s/hdds-17458/embed?k=15&p=report", [2]int{1000, 600})
 }
 
-// TestChaptersFit visits the main chapters of all lessons, before and after the reader's turn.
+// TestChaptersFit visits the main chapters of all walkthroughs, before and after the reader's turn.
 func TestChaptersFit(t *testing.T) { testChaptersFit(t, quickCases) }
 
 func testChaptersFit(t *testing.T, p portion) {

@@ -134,7 +134,7 @@ func TestPanelUnderTheDiagram(t *testing.T) {
 	tb.size(820, 700)
 	openLive(tb, at(common(t), "k=15&p=report"))
 	const isUnderDiagram = `side.getBoundingClientRect().top >= board.getBoundingClientRect().bottom`
-	want(t, "whether the panel is under the stage", eval[bool](tb, isUnderDiagram), true)
+	want(t, "whether the panel is under the diagram", eval[bool](tb, isUnderDiagram), true)
 	tb.click(".verdict a.opens")
 	wantInSight(t, tb, "#verdict", "[data-topic=cause]", "#go-forward")
 }

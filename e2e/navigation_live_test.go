@@ -166,7 +166,7 @@ func TestWhatSurvives(t *testing.T) {
 	tb.wait(`#view[data-step="1"]`)
 }
 
-// When an event has the focus, the stage previews what the event would change.
+// When an event has the focus, the diagram previews what the event would change.
 func TestPreview(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -174,7 +174,7 @@ func TestPreview(t *testing.T) {
 	openLive(tb, at(base, "k=14&p=report"))
 	tb.unfold("still")
 	eval[int](tb, `(document.getElementById("on-a2").focus(), 0)`)
-	want(t, "whether the stage shows what would change", tb.exists(`.soon[data-cell="om2/answer/4"]`), true)
+	want(t, "whether the diagram shows what would change", tb.exists(`.soon[data-cell="om2/answer/4"]`), true)
 	want(t, "om2's next answer", tb.text(`[data-key="om2/answer/4"] .ghost`), "next: CONTAINS_SNAPSHOT")
 	eval[int](tb, `(document.getElementById("on-s1").focus(), 0)`)
 	want(t, "whether the first preview is gone", tb.exists(`[data-key="om2/answer/4"] .ghost`), false)

@@ -110,7 +110,7 @@ func stays(t *testing.T, tb *tab) {
 }
 
 // small are controls that are too small to be touched: those that stand by themselves,
-// and not in a sentence. The stage and the bar trade size for room, and axe holds them to 24 pixels.
+// and not in a sentence. The diagram and the bar trade size for room, and axe holds them to 24 pixels.
 const small = `[...document.querySelectorAll("a[href], button, select, input:not([type=hidden]), summary, label.tick")].filter((e) => {
 	const r = e.getBoundingClientRect();
 	return e.checkVisibility() && r.width > 0 && r.height < 43.5 && !e.closest(".sr, .skips, .stage, .bar.frame, .timeline, p, li li, dd, td, thead th, .verdict, .ending, .notices, caption, .lk, h1, h2, h3, .claims, .passed") && !e.matches(".term, input[type=checkbox], input[type=radio]");

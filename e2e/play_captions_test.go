@@ -138,7 +138,7 @@ func TestPlayTellsTheStory(t *testing.T) {
 }
 
 // TestRoutineStepsAreSilent checks that the panel and a class hold still while routine
-// steps pass, and that a pause brings all of them to the step on the stage.
+// steps pass, and that a pause brings all of them to the step on the diagram.
 func TestRoutineStepsAreSilent(t *testing.T) {
 	t.Parallel()
 	teacher, classroom := startClass(t, at(common(t), "k=15&p=report"))

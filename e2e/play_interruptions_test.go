@@ -36,7 +36,7 @@ func playSequel(tb *tab, button string) {
 	awaitStop(tb, end)
 }
 
-// headlineHTML is a script for all that Play holds or replaces above the stage, except the link that only
+// headlineHTML is a script for all that Play holds or replaces above the diagram, except the link that only
 // a script shows.
 const headlineHTML = `[...document.querySelectorAll(".verdict :is(h1, #verdict, .btn), .ending a")].map((e) => e.innerHTML + e.getAttribute("href")).join("\n")`
 

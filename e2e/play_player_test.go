@@ -173,7 +173,7 @@ func openAnew(tb *tab, address string) {
 	tb.open(address)
 }
 
-// TestPlayBeginsSooner checks that Play opens with the premise's rule alone, if the panel shows the whole premise.
+// TestPlayBeginsSooner checks that Play opens with the premise's bold part alone, if the panel shows the whole premise.
 func TestPlayBeginsSooner(t *testing.T) {
 	t.Parallel()
 	const recordWait = `{ const set = setTimeout; setTimeout = (f, ms, ...args) => (f.name === "next" && (self.waited = ms), set(f, ms, ...args)); }`

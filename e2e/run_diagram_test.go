@@ -20,7 +20,7 @@ func onScreen(tb *tab, selector string) bool {
 	})`, quote(selector)))
 }
 
-// TestFailureOnAPhone checks that verdict, harm and a way to go on share the screen at each failure.
+// TestFailureOnAPhone checks that the verdict, the failure's mark and a way to go on share the screen at each failure.
 func TestFailureOnAPhone(t *testing.T) {
 	t.Parallel()
 	base := common(t)

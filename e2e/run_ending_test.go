@@ -11,7 +11,7 @@ import (
 )
 
 // TestEndingsAndPlay presses Play, an ending and "See the patch act". With less motion, Play goes from
-// one key event to the next: to the harm, and with the patch to the end of that run.
+// one key event to the next: to the failure, and with the patch to the end of that run.
 func TestEndingsAndPlay(t *testing.T) { testEndingsAndPlay(t, quickCases) }
 
 func testEndingsAndPlay(t *testing.T, p portion) {
@@ -83,7 +83,7 @@ func TestDecidedFollows(t *testing.T) {
 	tb.wait("#view[data-step='5']:not([data-pending]) .verdict.warn")
 }
 
-// TestShowMe plays the way to the harm from a reader's own run, and takes it back.
+// TestShowMe plays the counterexample from a reader's own run, and then undoes it.
 func TestShowMe(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -98,8 +98,8 @@ func TestShowMe(t *testing.T) {
 	tb.wait("#take-back[hidden]")
 }
 
-// TestNextFollowsTheCounterexample takes the announced way by key, faster than a search could answer, and then
-// leaves the same run alone.
+// TestNextFollowsTheCounterexample steps through the announced counterexample by key, faster than a search could
+// answer, and then leaves the same run alone.
 func TestNextFollowsTheCounterexample(t *testing.T) {
 	t.Parallel()
 	const own = "e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2"

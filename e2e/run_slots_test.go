@@ -35,7 +35,7 @@ func TestSlotsHoldStill(t *testing.T) {
 			for _, size := range [][2]int{{1280, 720}, {390, 844}} {
 				tb.size(size[0], size[1])
 				if size[0] == 1280 && !eval[bool](tb, `document.querySelector(".stage").getBoundingClientRect().bottom <= document.getElementById("schedule").getBoundingClientRect().top`) {
-					t.Errorf("%s: the timeline covers the stage at step %d", s.ID, step)
+					t.Errorf("%s: the timeline covers the diagram at step %d", s.ID, step)
 				}
 				if boxes := eval[string](tb, slotBoxes); step == 0 {
 					first[size] = boxes

@@ -196,7 +196,7 @@ func (s *staticSite) testWrittenPages(t *testing.T) {
 	want(t, "whether a card shows its failure", tb.exists("#hdds-17458 .outcome-cell.bad"), true)
 	tb.click("#to-lessons")
 	tb.click("#lessons a[href*=hdds-17458]")
-	want(t, "whether the chapter has a stage", tb.exists("#chapter") && tb.exists(".stage"), true)
+	want(t, "whether the chapter has a diagram", tb.exists("#chapter") && tb.exists(".stage"), true)
 	tb.open(s.base + "/s/hdds-17458/about")
 	says(t, tb, "#claims>summary", "confirmed")
 	tb.open(at(s.base, "e=a1.a2"))

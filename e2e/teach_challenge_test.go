@@ -56,7 +56,7 @@ func TestNewcomer(t *testing.T) {
 	axe(t, tb)
 }
 
-// TestTasksInSight solves the task of each lesson by mouse in a small window. All its buttons must stay
+// TestTasksInSight solves the task of each walkthrough by mouse in a small window. All its buttons must stay
 // in sight, and the hint too.
 func TestTasksInSight(t *testing.T) {
 	t.Parallel()
@@ -163,7 +163,7 @@ func TestPresent(t *testing.T) {
 		const filled = `(document.querySelector("#board .stage").offsetHeight / document.getElementById("board").clientHeight)`
 		const isWidest = `parseFloat(getComputedStyle(board).getPropertyValue("--stage-text")) > board.clientWidth / 68`
 		if share := eval[float64](tb, filled); share < 0.85 && !eval[bool](tb, isWidest) {
-			t.Errorf("%s: the stage has %.0f%% of the board's height, want at least 85%%", s.ID, 100*share)
+			t.Errorf("%s: the diagram has %.0f%% of the board's height, want at least 85%%", s.ID, 100*share)
 		}
 		tb.screenshot("present-" + s.ID)
 	}

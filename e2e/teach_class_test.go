@@ -14,7 +14,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// class is a room with a presenter and two followers, one of them on a phone behind a line
+// class is a classroom with a presenter and two students, one of them on a phone behind a line
 // of its own.
 type class struct {
 	t                          *testing.T
@@ -209,9 +209,9 @@ func TestClass(t *testing.T) {
 		}
 		judged()
 		const isNextVisible = `document.getElementById("turn-next").checkVisibility()`
-		want(t, "whether a follower sees Next", eval[bool](follower, isNextVisible), false)
+		want(t, "whether a student sees Next", eval[bool](follower, isNextVisible), false)
 		follower.press("r")
-		want(t, "whether a follower sees Next who looks around", eval[bool](follower, isNextVisible), true)
+		want(t, "whether a student sees Next who looks around", eval[bool](follower, isNextVisible), true)
 		follower.press("r")
 	})
 	c.part("in_a_challenge_everybody_plays_alone", func(t *testing.T) {

@@ -16,15 +16,15 @@ import (
 func TestFollowersGetTheOutlook(t *testing.T) {
 	t.Parallel()
 	teacher, classroom := startClass(t, at(startSearching(t), "e=a2.a2.a1"))
-	follower := newTab(t, scriptOn)
-	openLive(follower, classroom)
+	student := newTab(t, scriptOn)
+	openLive(student, classroom)
 	for _, step := range []string{"4", "5"} {
 		teacher.click("#on-s2, #on-f2")
-		follower.wait(`#view[data-step="` + step + `"]:not([data-pending])`)
-		want(t, "the follower's endings", follower.text(".ending"), teacher.text(".ending"))
+		student.wait(`#view[data-step="` + step + `"]:not([data-pending])`)
+		want(t, "the student's endings", student.text(".ending"), teacher.text(".ending"))
 	}
 	const hasAskedForSearch = `performance.getEntries().some((e) => e.name.includes("/ending?"))`
-	want(t, "whether the follower has asked for a search", eval[bool](follower, hasAskedForSearch), false)
+	want(t, "whether the student has asked for a search", eval[bool](student, hasAskedForSearch), false)
 }
 
 // TestBusyServerIsAskedAgain refuses a page's requests for its searches until it says so.

@@ -26,7 +26,7 @@ func TestOrders(t *testing.T) {
 		tb.click("#rival")
 		tb.wait("#outcome.wrong #undo-turn")
 		says(t, tb, "#outcome", "No. This order does not fail.")
-		want(t, "whether the rival does harm", tb.exists(".stage .harm"), false)
+		want(t, "whether the rival causes the failure", tb.exists(".stage .harm"), false)
 		tb.click("#undo-turn")
 		tb.click("#move")
 		tb.wait("#outcome[data-harms]")
@@ -37,10 +37,10 @@ func TestOrders(t *testing.T) {
 		tb.click("#flip-d3")
 		tb.wait("#outcome.x")
 		want(t, "the switch of d2", tb.attr("#flip-d2", "aria-checked"), "false")
-		want(t, "whether one switch leaves the harm", tb.exists(".stage .harm"), true)
+		want(t, "whether one switch leaves the failure", tb.exists(".stage .harm"), true)
 		tb.click("#flip-d2")
 		tb.wait("#flip-d2[aria-checked=true]")
-		want(t, "whether both switches leave the harm", tb.exists(".stage .harm"), false)
+		want(t, "whether both switches leave the failure", tb.exists(".stage .harm"), false)
 		tb.click("#flip-d3")
 		tb.wait("#flip-d3[aria-checked=false]")
 		want(t, "the switch of d2 after that of d3 is off", tb.attr("#flip-d2", "aria-checked"), "true")
@@ -120,8 +120,8 @@ func TestTeacherEndsTheClass(t *testing.T) {
 	want(t, "whether the class is offered", student.attr("body", "data-offered"), "false")
 }
 
-// TestClassStaysTogether takes a class with one code through a lesson, a challenge and the next
-// lesson.
+// TestClassStaysTogether takes a class with one code through a walkthrough, a challenge and the next
+// walkthrough.
 func TestClassStaysTogether(t *testing.T) {
 	t.Parallel()
 	base := startViz(t)
@@ -308,7 +308,7 @@ func (c *class) goOnToOwnNotes(base string) {
 	})
 }
 
-// eachScreen opens the first chapter of a lesson, and calls check for it and after each click
+// eachScreen opens the first chapter of a walkthrough, and calls check for it and after each click
 // on Next, until the summary.
 func eachScreen(t *testing.T, tb *tab, id string, check func()) {
 	t.Helper()

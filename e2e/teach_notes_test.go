@@ -204,7 +204,7 @@ func TestNoDraftIsLost(t *testing.T) {
 	writeNote(tb, 1, "Mine", "My own words.")
 	awaitText(tb, "#note-room", "% of what a link holds")
 	const isBeside = `document.querySelector(".stage").getBoundingClientRect().right <= document.getElementById("my-notes").getBoundingClientRect().left`
-	want(t, "whether the editor is beside the stage", eval[bool](tb, isBeside), true)
+	want(t, "whether the editor is beside the diagram", eval[bool](tb, isBeside), true)
 	tb.click("[popovertarget=share]")
 	want(t, "what Share offers first", tb.text("#share button"), "Copy the walkthrough (1 note)")
 	tb.click("#share-walk")
@@ -255,7 +255,7 @@ func TestBackToTheNote(t *testing.T) {
 	tb.click("#turn-next")
 	awaitText(tb, "#leap", "Back to step 1, then a different interleaving.")
 	const isDiagramInSight = `document.querySelector(".stage").getBoundingClientRect().bottom < innerHeight`
-	want(t, "whether a long note leaves the stage in sight", eval[bool](tb, isDiagramInSight), true)
+	want(t, "whether a long note leaves the diagram in sight", eval[bool](tb, isDiagramInSight), true)
 	tb.click("#look")
 	tb.click("#go-back")
 	tb.shows("2")

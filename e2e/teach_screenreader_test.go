@@ -86,7 +86,7 @@ func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scena
 }
 
 // outOfSight lists what a reader would have to scroll for: the text, the turn and its control, and
-// the harm. On a phone it only checks the width.
+// the failure. On a phone it only checks the width.
 const outOfSight = `(() => {
 	scrollTo(0, 0);
 	if (document.documentElement.scrollWidth > innerWidth) return "the page is too wide";

@@ -25,7 +25,7 @@ var hints = map[string]string{
 // voteQuestion is a part of the question of every vote.
 const voteQuestion = "which event"
 
-// openVote has the teacher open a vote, and waits until the followers see it.
+// openVote has the teacher open a vote, and waits until the students see it.
 func (c *class) openVote() {
 	c.presenter.click("#vote")
 	for _, tb := range []*tab{c.presenter, c.follower, c.phone} {
@@ -33,7 +33,7 @@ func (c *class) openVote() {
 	}
 }
 
-// TestVoteGivesNothingAway holds a vote one step before the harm, to which the teacher goes while it is open.
+// TestVoteGivesNothingAway holds a vote one step before the failure, to which the teacher goes while it is open.
 func TestVoteGivesNothingAway(t *testing.T) {
 	t.Parallel()
 	teacher, classroom := startClass(t, at(common(t), "k=14&p=report"))
@@ -75,7 +75,7 @@ func TestVoteGivesNothingAway(t *testing.T) {
 	says(t, c.follower, "#why", "om1 evicts the delete marker")
 	want(t, "whether the phone folds places away", c.phone.exists(".stage .unfold:not(:checked)"), false)
 	want(t, "whether a count is shown", teacher.exists(".votes"), false)
-	want(t, "the top of the stage", eval[float64](teacher, diagramTop), top)
+	want(t, "the top of the diagram", eval[float64](teacher, diagramTop), top)
 	teacher.screenshot("vote-open")
 	c.phone.screenshot("vote-phone")
 

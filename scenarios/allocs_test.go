@@ -10,7 +10,7 @@ import (
 )
 
 // Guards, effects and properties must not allocate, because a search calls them millions of times and shows
-// none of the answers. Asking a setup for a choice allocates, so this also finds a rule that does so: a model
+// none of the answers. Asking a setup for a choice allocates, so this also finds one that does so: a model
 // reads its setup once, when the machine is made.
 func TestNothingIsAllocated(t *testing.T) {
 	for _, s := range scenarios.All() {

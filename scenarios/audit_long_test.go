@@ -14,7 +14,7 @@ import (
 	"interleave/scenarios"
 )
 
-// audits has the faults of each report, and all that explains each rule which breaks with the patch.
+// audits has the faults of each report, and all that explains each property that is violated with the patch.
 // A run that none of it explains shows an error of the model, or a limit that nobody has listed.
 var audits = map[string]struct {
 	faults     []string
@@ -66,7 +66,7 @@ var audits = map[string]struct {
 	},
 }
 
-// TestLargeAudit explains each run that breaks a rule with the patch. The runs are the stored
+// TestLargeAudit explains each run that violates a property with the patch. The runs are the stored
 // counterexamples, the presets, and random ones: with each fault alone, and with all of them in
 // the settings of each declared setup and preset.
 func TestLargeAudit(t *testing.T) {

@@ -12,14 +12,14 @@ import (
 	"interleave/scenarios"
 )
 
-// What can explain a broken rule, beside the name of a known limit.
+// What can explain a violated property, beside the name of a known limit.
 const (
 	otherProblem = "another problem" // the page says so, and gives its cause
 	reachedBound = "budget"
 	unexplained  = "unexplained"
 )
 
-// breach is the step of a run that breaks a rule.
+// breach is the step of a run that violates a property.
 type breach struct {
 	setup  engine.Setup
 	events engine.Schedule
@@ -27,8 +27,8 @@ type breach struct {
 	at     engine.Moment
 }
 
-// breachesOf returns a breach for each step that breaks a rule, in a run that is left alone after its
-// events. Where a step breaks several, it takes the gravest, as a page does.
+// breachesOf returns a breach for each step that violates a property, in a run that is left alone after its
+// events. Where a step violates several, it takes the gravest, as a page does.
 func breachesOf(setup engine.Setup, events engine.Schedule) (all []breach) {
 	trace, _ := analysis.Continue(engine.Replay(setup.Machine(), events))
 	trace = trace.Ended()

@@ -11,10 +11,10 @@ import (
 	"interleave/engine/enginetest"
 )
 
-// boundGuard is a reason with which a guard refuses an event for lack of a budget.
+// boundGuard is a reason with which a guard refuses an event because a bound is reached.
 type boundGuard struct {
 	reason, bound string
-	// isAskedFirst: the guard may have a second reason, so the budget need not be the only one.
+	// isAskedFirst: the guard may have a second reason, so the bound need not be the only one.
 	isAskedFirst bool
 }
 
@@ -70,7 +70,7 @@ func TestSpentFollowsTheGuards(t *testing.T) {
 }
 
 // refusals returns why the events of a setup cannot happen at the end of a run, as far as that sounds
-// like a budget.
+// like a bound.
 func refusals(trace engine.Trace) (reasons []string) {
 	for n, e := range trace.Machine.Events() {
 		_, _, reason := trace.Machine.Step(trace.Steps[trace.Len()].State, n)
@@ -81,7 +81,7 @@ func refusals(trace engine.Trace) (reasons []string) {
 	return reasons
 }
 
-// spentFault returns how the spent budgets of a state contradict its refusals, or "".
+// spentFault returns how the bounds that a state has reached contradict its refusals, or "".
 func spentFault(guards []boundGuard, reasons, spent []string) string {
 	refuses := map[string]bool{}
 	for _, reason := range reasons {
@@ -97,7 +97,7 @@ func spentFault(guards []boundGuard, reasons, spent []string) string {
 			}
 		}
 		if !isKnown {
-			return "“" + reason + "” belongs to no budget"
+			return "“" + reason + "” belongs to no bound"
 		}
 	}
 	for _, bound := range spent {

@@ -17,9 +17,9 @@ import (
 	"interleave/engine/report/claims"
 )
 
-// TestClaims executes every claim of every report, and its counter: a claim
+// TestClaims executes every claim of every report, and its control run: a claim
 // must come out as it expects, and the same question must have another answer
-// in the counter. A row that cannot fail says nothing. Those that search a
+// in the control run. A row that cannot fail says nothing. Those that search a
 // setup are in TestLargeClaims.
 func TestClaims(t *testing.T) {
 	executeClaims(t, func(by claims.Shown) bool { return by != claims.BySearch })

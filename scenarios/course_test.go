@@ -15,19 +15,19 @@ import (
 func TestCourseOrder(t *testing.T) {
 	course := walkthrough.Course(listed())
 	if !course[0].IsPrimer || course[1].First.Scenario.ID != "hdds-17458" {
-		t.Errorf("the course begins with %q and %q, want the primer and the lesson on hdds-17458", course[0].Title, course[1].Title)
+		t.Errorf("the course begins with %q and %q, want the primer and the walkthrough on hdds-17458", course[0].Title, course[1].Title)
 	}
 	for _, l := range course[1:] {
 		if l.Place != 0 && l.Place != l.Number {
-			t.Errorf("%s declares place %d, and is lesson %d", l.First.Scenario.ID, l.Place, l.Number)
+			t.Errorf("%s declares place %d, and is walkthrough %d", l.First.Scenario.ID, l.Place, l.Number)
 		}
 	}
 }
 
 var summaryForm = regexp.MustCompile(`^\*\*Failure:\*\* .+\n\n\*\*Cause:\*\* .+\n\n\*\*Fix:\*\* .+\n\n\*\*In general:\*\* .+$`)
 
-// TestWalkthroughs checks what each lesson of the course has: a choice of order or an experiment, a patch that is flipped
-// at a step which it changes, no skipped step, and a summary of four lines.
+// TestWalkthroughs checks what each walkthrough of the course has: a choice of order or an experiment, a patch that
+// is flipped at a step which it changes, no skipped step, and a summary of four lines.
 func TestWalkthroughs(t *testing.T) {
 	eachWalkthrough(t, func(s *engine.Scenario, main []walkthrough.Chapter) {
 		if !slices.ContainsFunc(main, func(c walkthrough.Chapter) bool { return c.Move.Rival() != nil || c.Experiment != nil }) {
@@ -66,7 +66,7 @@ func TestOrdersLookDifferent(t *testing.T) {
 	})
 }
 
-// foreground returns the roles on a part's stage, and the contents of the places that show one of the cells.
+// foreground returns the roles on a part's diagram, and the contents of the places that show one of the cells.
 func foreground(p walkthrough.Part, cells []string) (words []string) {
 	drawing, _ := p.Trace().Scene(p.At.Step)
 	for _, n := range drawing.Nodes {
@@ -87,8 +87,8 @@ func foreground(p walkthrough.Part, cells []string) (words []string) {
 	return words
 }
 
-// TestSomethingHappens checks that after the harm each chapter plays a step or waits for the reader,
-// and that the first lesson asks something early.
+// TestSomethingHappens checks that after the failure each chapter plays a step or waits for the reader,
+// and that the first walkthrough asks something early.
 func TestSomethingHappens(t *testing.T) {
 	eachWalkthrough(t, func(s *engine.Scenario, main []walkthrough.Chapter) {
 		for i, c := range main[1 : len(main)-1] {
@@ -97,12 +97,13 @@ func TestSomethingHappens(t *testing.T) {
 			}
 		}
 		if s.ID == "hdds-17458" && !slices.ContainsFunc(main[:3], walkthrough.Chapter.Asks) {
-			t.Error("the first three chapters of the first lesson ask nothing")
+			t.Error("the first three chapters of the first walkthrough ask nothing")
 		}
 	})
 }
 
-// TestAppliedComesInTurns checks that HDDS-17579's lesson contrasts two meanings of "applied" before it draws the third.
+// TestAppliedComesInTurns checks that HDDS-17579's walkthrough contrasts two meanings of "applied" before it draws
+// the third.
 func TestAppliedComesInTurns(t *testing.T) {
 	w, err := walkthrough.Read(engine.Find(listed(), "hdds-17579"))
 	if err != nil {
@@ -121,7 +122,7 @@ func TestAppliedComesInTurns(t *testing.T) {
 	}
 }
 
-// eachWalkthrough calls check with the main part of each lesson of the course.
+// eachWalkthrough calls check with the main part of each walkthrough of the course.
 func eachWalkthrough(t *testing.T, check func(s *engine.Scenario, main []walkthrough.Chapter)) {
 	t.Helper()
 	for _, l := range walkthrough.Course(listed()) {
@@ -137,10 +138,10 @@ func eachWalkthrough(t *testing.T, check func(s *engine.Scenario, main []walkthr
 }
 
 // TestGapsAreNotChecked holds the point of HDDS-16810: two replicas with the same chunks end with
-// different BCSIDs, so the lesson must not explain either of them by the gap.
+// different BCSIDs, so the walkthrough must not explain either of them by the gap.
 func TestGapsAreNotChecked(t *testing.T) {
 	text := prose(t, engine.Find(listed(), "hdds-16810"))
 	if strings.Contains(text, "before the gap") || !strings.Contains(text, "does not check for gaps") {
-		t.Error("the lesson does not say that nothing looks for gaps")
+		t.Error("the walkthrough does not say that nothing looks for gaps")
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"interleave/scenarios"
 )
 
-// TestLargeSimulationFindsFailure checks that each of ten seeds finds each harm in its report's setup.
+// TestLargeSimulationFindsFailure checks that each of ten seeds finds each failure in its report's setup.
 // The first runs of a simulation do not depend on their number, so it tries a tenth first.
 func TestLargeSimulationFindsFailure(t *testing.T) {
 	for id, property := range failures {
@@ -28,7 +28,7 @@ func TestLargeSimulationFindsFailure(t *testing.T) {
 				return a.Verdict == engine.Broken
 			}
 			if !finds(results.Runs/10) && !finds(results.Runs) {
-				t.Errorf("%s: with seed %d no run breaks %s", id, seed, property)
+				t.Errorf("%s: with seed %d no run violates %s", id, seed, property)
 			}
 		}
 	}

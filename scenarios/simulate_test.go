@@ -8,7 +8,7 @@ import (
 	"interleave/engine/explore/results"
 )
 
-// failures has for each Jira report a rule about the harm of its bug, and not about its cause.
+// failures has for each Jira report a property about the failure of its bug, and not about its cause.
 var failures = map[string]string{
 	"hdds-17458": "state-agreement",
 	"hdds-17579": "fresh-default",

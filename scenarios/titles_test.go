@@ -9,7 +9,7 @@ import (
 	"interleave/engine"
 )
 
-// TestTitlesNameTheirExceptions has states that a rule excuses, although they look like what it forbids.
+// TestTitlesNameTheirExceptions has states that a property excuses, although they look like what it forbids.
 func TestTitlesNameTheirExceptions(t *testing.T) {
 	for _, c := range []struct{ id, setup, events, property, exception string }{
 		{

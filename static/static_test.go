@@ -111,7 +111,7 @@ func TestSheets(t *testing.T) {
 }
 
 // TestSheetsKeepToTheDesignSystem looks for text sizes and colours that are no tokens, and for window
-// widths other than the three that all pages share. The stage scales its text and has its own colours.
+// widths other than the three that all pages share. The diagram scales its text and has its own colours.
 func TestSheetsKeepToTheDesignSystem(t *testing.T) {
 	names, err := fs.Glob(sources, "css/*/*.css")
 	if err != nil || len(names) == 0 {

@@ -65,8 +65,8 @@ func chapterForNumber(t *testing.T, id, number string) (name string, exact bool)
 	return "", false
 }
 
-// TestChapterStates checks that a link into a lesson shows the state that it showed in its release,
-// or says that the lesson has changed. A guess never leads to the state behind the question.
+// TestChapterStates checks that a link into a walkthrough shows the state that it showed in its release,
+// or says that the walkthrough has changed. A guess never leads to the state behind the question.
 func TestChapterStates(t *testing.T) {
 	if found := changedChapters(t, 1); found != nil {
 		t.Errorf("these links show another state without a notice: %v", found)

@@ -32,7 +32,7 @@ func chapterForName(t *testing.T, link, name string) string {
 	return name
 }
 
-// chapterRecord is a link into a lesson, and what it showed in its release.
+// chapterRecord is a link into a walkthrough, and what it showed in its release.
 type chapterRecord struct {
 	Link   string `json:"link"`
 	Digest string `json:"digest"` // of the state

@@ -57,20 +57,20 @@ func TestStore(t *testing.T) {
 func (s storeRecord) checkClassroom(t *testing.T, site *web.Site, db *store.Store) {
 	r, err := db.Classroom(s.Room)
 	if err != nil {
-		t.Errorf("reading room %s: %v", s.Room, err)
+		t.Errorf("reading classroom %s: %v", s.Room, err)
 		return
 	}
 	if r.Revision != s.Revision {
-		t.Errorf("room %s has the revision %d, want %d", s.Room, r.Revision, s.Revision)
+		t.Errorf("classroom %s has the revision %d, want %d", s.Room, r.Revision, s.Revision)
 	}
 	if r.Address != s.Address {
-		t.Errorf("room %s has the address %q, want %q", s.Room, r.Address, s.Address)
+		t.Errorf("classroom %s has the address %q, want %q", s.Room, r.Address, s.Address)
 	}
 	if r.Secret == "" {
-		t.Errorf("room %s has no secret, want one", s.Room)
+		t.Errorf("classroom %s has no secret, want one", s.Room)
 	}
 	if status, _, _ := fetch(t, site, "/room/"+s.Room, "text/html"); status != http.StatusOK {
-		t.Errorf("room %s answers %d, want 200", s.Room, status)
+		t.Errorf("classroom %s answers %d, want 200", s.Room, status)
 	}
 }
 

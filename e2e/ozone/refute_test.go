@@ -67,7 +67,7 @@ func TestOtherVersionsDisagree(t *testing.T) {
 // TestBrokenRulesDisagree checks that the data tells a model from one with a broken rule. For a patched
 // suite, these are rules of the patch.
 func TestBrokenRulesDisagree(t *testing.T) {
-	violated := map[string][]engine.Mutation{
+	mutations := map[string][]engine.Mutation{
 		"hdds-17458": {
 			{Kind: engine.Dropped, Action: "evict", What: "oms[].Snapshot.Cache[].Row"},
 			{Kind: engine.Unguarded, Action: "swap", What: "the flush thread of om{0} is paused"},
@@ -86,7 +86,7 @@ func TestBrokenRulesDisagree(t *testing.T) {
 		"hdds-16810-master": {{Kind: engine.Dropped, Action: "raise", What: "nodes[].replica.BCSID"}},
 	}
 	eachRecording(t, allReports(), func(t *testing.T, s *suite, rec recording) {
-		for _, mutation := range violated[s.name()] {
+		for _, mutation := range mutations[s.name()] {
 			mutant := func(u engine.Setup) (engine.Machine, error) {
 				return engine.Mutate(u.Machine(), mutation, new(atomic.Bool)), nil
 			}

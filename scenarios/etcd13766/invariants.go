@@ -2,7 +2,7 @@ package etcd13766
 
 import "interleave/engine"
 
-// properties returns the rules. The main invariant is no-skip, and atomic is about its cause.
+// properties returns the model's properties. The main invariant is no-skip, and atomic is about its cause.
 func (m *model) properties() []engine.Property[state] {
 	return []engine.Property[state]{
 		engine.Always("no-skip", "No member skips an entry that it has not written", m.noWriteIsSkipped),

@@ -90,7 +90,7 @@ func (n narrator) culpritEntry(at engine.Moment) (i, entry int) {
 	return n.findEntry(s, (*member).isIndexBehind)
 }
 
-// failureText returns a function that fills the member, the entry and the key of the harm into format.
+// failureText returns a function that fills the member, the entry and the key of the failure into format.
 func (n narrator) failureText(format string) func(engine.Moment) string {
 	return func(at engine.Moment) string {
 		i, e := n.culpritEntry(at)
@@ -109,7 +109,7 @@ func (n narrator) threatText(format string) func(engine.Moment) string {
 // isTorn reports whether the consistent index on a member's disk is wrong about entry e.
 func isTorn(r *member, e int) bool { return r.isIndexAhead(e) || r.isIndexBehind(e) }
 
-// severalTornText returns a clause if the disks of several members are wrong, of which the rule would
+// severalTornText returns a clause if the disks of several members are wrong, of which the property would
 // name only the first.
 func (n narrator) severalTornText(at engine.Moment) string {
 	var names []string

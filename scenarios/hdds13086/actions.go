@@ -77,7 +77,7 @@ func moveReplica(s *state, _ engine.At, r *engine.Recorder) {
 // blocksDispatch lets d1 hand its next command to the supervisor (ReplicationSupervisor.addTask).
 func blocksDispatch(s *state, _ engine.At) engine.Reason { return s.d1.BlocksDispatch() }
 
-// dispatch queues a task, unless an equal one is in flight. As shipped, two tasks are equal only if
+// dispatch queues a task, unless an equal one is in flight. Without the patch, two tasks are equal only if
 // they list the same peers ([datanode.Version.PeersInKey]). The fix compares only the container.
 func (m *model) dispatch(s *state, _ engine.At, r *engine.Recorder) {
 	if r != nil {

@@ -70,7 +70,7 @@ func drawOwnReplica(s *state, twice bool) scene.Place {
 		Items: []scene.Item{{Text: "c1", Sub: writers, Look: scene.Disk, Flag: scene.Harm.If(twice), Cells: []string{"d1/running"}}}}
 }
 
-// isPeerPropertyViolated reports whether a rule is broken that promises that d1 asks each listed peer.
+// isPeerPropertyViolated reports whether a property that requires d1 to ask each listed peer is violated.
 func isPeerPropertyViolated(c scene.Context) bool {
 	return c.IsBroken("no-lost-peer", "asked-in-the-end")
 }

@@ -5,8 +5,8 @@ import (
 	"interleave/engine/ozone/datanode"
 )
 
-// Each rule is a function that is named after its promise. It returns a finding if the promise is
-// broken in a state, and the zero Reason otherwise. The constant at the end of a finding, from
+// Each property is a function that is named after what it requires. It returns a finding if the property is
+// violated in a state, and the zero Reason otherwise. The constant at the end of a finding, from
 // drawing.go, only says what to highlight.
 
 func properties() []engine.Property[state] {
@@ -25,7 +25,7 @@ func reconciliationsNeverOverlap(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// noPeerIsLost promises that every listed peer was asked. It exempts d1 while it has work left.
+// noPeerIsLost requires that every listed peer was asked. It exempts d1 while it has work left.
 func noPeerIsLost(s *state) engine.Reason {
 	if !s.d1.Idle() {
 		return engine.Reason{}
@@ -33,7 +33,7 @@ func noPeerIsLost(s *state) engine.Reason {
 	return everyListedPeerIsAsked(s)
 }
 
-// everyListedPeerIsAsked promises that d1 asks each peer that a command has listed, by any task.
+// everyListedPeerIsAsked requires that d1 asks each peer that a command has listed, by any task.
 func everyListedPeerIsAsked(s *state) engine.Reason {
 	for peer, isListed := range s.listedPeers {
 		if isListed && !s.askedPeers[peer] {

@@ -13,7 +13,7 @@ func isRestored(at engine.Moment) bool {
 
 func isOtherProblem(at engine.Moment) bool { return at.Rule != "one-at-a-time" && hasGivenUp(at) }
 
-// hasGivenUp reports whether a task has ended at a peer without a replica before the harm.
+// hasGivenUp reports whether a task has ended at a peer without a replica before the failure.
 func hasGivenUp(at engine.Moment) bool {
 	return kit.Onset(at.Harm, func(step int) bool { return kit.Happens(at.Trace, step, "give-up") }) >= 0
 }

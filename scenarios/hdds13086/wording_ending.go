@@ -42,7 +42,7 @@ func ending(u engine.Setup) engine.Ending {
 	}
 }
 
-// missedPeer returns the first peer that d1 has not asked when the harm is done.
+// missedPeer returns the first peer that d1 has not asked when the failure is done.
 func missedPeer(at engine.Moment) string {
 	s := engine.StateAt[state](at.Trace, at.Harm)
 	i := 0

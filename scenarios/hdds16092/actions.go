@@ -133,8 +133,8 @@ func (m *model) blocksFinishSnapshot(s *state, at engine.At) engine.Reason {
 	return o.BlocksWrite(&m.flows[at[0]])
 }
 
-// finishSnapshot stores what the snapshot has read as the transaction index (takeSnapshotImpl). As
-// shipped, that may lower the index. The fix is the branch in [om.Recorded.Write], which keeps a
+// finishSnapshot stores what the snapshot has read as the transaction index (takeSnapshotImpl). Without
+// the patch, that may lower the index. The fix is the branch in [om.Recorded.Write], which keeps a
 // higher one.
 func (m *model) finishSnapshot(s *state, at engine.At, r *engine.Recorder) {
 	o := &s.oms[at[0]]

@@ -88,7 +88,7 @@ func TestFailureAndCause(t *testing.T) {
 		run := replay(t, tt.preset)
 		drawing, _ := run.Scene(len(run.Steps) - 1)
 		if got := enginetest.Flagged(drawing, scene.Harm); !slices.Equal(got, tt.failure) {
-			t.Errorf("%s: the harm is %q, want %q", tt.preset, got, tt.failure)
+			t.Errorf("%s: the failure is %q, want %q", tt.preset, got, tt.failure)
 		}
 		if got := enginetest.Flagged(drawing, scene.Cause); !slices.Equal(got, tt.cause) {
 			t.Errorf("%s: the cause is %q, want %q", tt.preset, got, tt.cause)

@@ -97,7 +97,7 @@ func or(text, nothing string) string {
 	return text
 }
 
-// broken judges the properties that have to hold in every state.
+// Fails judges the properties that have to hold in every state.
 func (r *reference) Fails() map[string]bool {
 	b := map[string]bool{}
 	for _, o := range r.oms {

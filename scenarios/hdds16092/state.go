@@ -109,7 +109,7 @@ const (
 // model holds the parts of a setup that do not change in a run.
 type model struct {
 	setup    engine.Setup
-	raftLog  raft.Node // committed, and the same forevery OM
+	raftLog  raft.Node // committed, and the same for every OM
 	requests []request // entry i is at i-1
 	initial  tables    // what every OM begins with
 	expected tables    // the result of applying each entry once
@@ -163,7 +163,7 @@ func (m *model) lastEntry() int8 { return m.raftLog.Last }
 // and flush each entry at once.
 func (m *model) canStop(x int8) bool { return x == 0 || m.setup.Is("stops", "all") }
 
-// isUpgraded reports whether o, which is OM x, has restarted with the fix after it ran as shipped.
+// isUpgraded reports whether o, which is OM x, has restarted with the fix after it ran unpatched.
 func (m *model) isUpgraded(o *replica, x int8) bool {
 	return o.hasStopped && o.phase == up && m.versions[x].upgrades
 }

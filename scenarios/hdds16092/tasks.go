@@ -5,7 +5,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// walkthroughChallenges returns the challenges with which the lesson ends.
+// walkthroughChallenges returns the challenges with which the walkthrough ends.
 func walkthroughChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make om1 terminate after a restart.",

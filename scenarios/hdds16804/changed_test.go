@@ -23,7 +23,7 @@ func searchChanged(t *testing.T, words string, change func([]action) []action) e
 	}), explore.Options{})
 }
 
-// TestNoLossInOneTerm checks that nothing breaks as long as SCM has one leader.
+// TestNoLossInOneTerm checks that no property is violated as long as SCM has one leader.
 func TestNoLossInOneTerm(t *testing.T) {
 	r := searchChanged(t, "", func(all []action) []action {
 		return slices.DeleteFunc(all, func(a action) bool { return a.Name == "failover" })
@@ -35,7 +35,7 @@ func TestNoLossInOneTerm(t *testing.T) {
 	}
 }
 
-// TestDropsEverything checks that the rules about the end notice a datanode that drops each
+// TestDropsEverything checks that the properties about the end notice a datanode that drops each
 // task, also in a setup that has no more orders.
 func TestDropsEverything(t *testing.T) {
 	for _, c := range []struct{ setup, property string }{

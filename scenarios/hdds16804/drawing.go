@@ -149,7 +149,7 @@ func (w *nodeDrawing) taskFlag(p datanode.Place, c datanode.Command) scene.Flag 
 	return scene.Harm.If(c.Has(datanode.Deposed) && w.context.IsBroken("no-stale-start"))
 }
 
-// lossViolatesProperty reports whether the loss of a command breaks a rule now.
+// lossViolatesProperty reports whether the loss of a command violates a property now.
 func (w *nodeDrawing) lossViolatesProperty(f fate) bool {
 	switch f.stage {
 	case lost:

@@ -5,14 +5,14 @@ import (
 	"interleave/engine/ozone/datanode"
 )
 
-// Each rule is a function that is named after its promise. It returns a finding if the promise is
-// broken in a state, and the zero Reason otherwise. The constant at the end of a finding, from
+// Each property is a function that is named after what it requires. It returns a finding if the property is
+// violated in a state, and the zero Reason otherwise. The constant at the end of a finding, from
 // drawing_findings.go, only says what to highlight.
 //
-// The command of a deposed leader may be dropped. So the rules about loss look only at requests of
+// The command of a deposed leader may be dropped. So the properties about loss look only at requests of
 // the term that the datanode knows.
 
-// properties returns the rules. Some exist only if time passes, or if SCM sends reconcile commands.
+// properties returns the model's properties. Some exist only if time passes, or if SCM sends reconcile commands.
 func (m *model) properties() []engine.Property[state] {
 	all := []engine.Property[state]{
 		engine.Always("no-lost-command", "No command of the current leader is lost, unless a deadline passes", noCommandIsLost),
@@ -64,7 +64,7 @@ func (l *requestList) lossFinding(e *request) engine.Reason {
 	}
 }
 
-// equalTasksNeverOverlap promises that no two threads of a datanode do the same work on one
+// equalTasksNeverOverlap requires that no two threads of a datanode do the same work on one
 // container, whatever the terms of their tasks. That is what HDDS-13086 has established.
 func (m *model) equalTasksNeverOverlap(s *state) engine.Reason {
 	for n := range m.nodeCount {
@@ -85,7 +85,7 @@ func (m *model) equalTasksNeverOverlap(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// noStaleTaskStarts promises that no task starts after the datanode has learned of a newer term.
+// noStaleTaskStarts requires that no task starts after the datanode has learned of a newer term.
 // One that was running by then may finish, so [datanode.Datanode.Pick] notes the case as Deposed.
 func (m *model) noStaleTaskStarts(s *state) engine.Reason {
 	for n := range m.nodeCount {
@@ -98,7 +98,7 @@ func (m *model) noStaleTaskStarts(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// noCommandIsLostWithExpiredTask promises that a command with time left is not lost as the duplicate
+// noCommandIsLostWithExpiredTask requires that a command with time left is not lost as the duplicate
 // of a task of its own term that expires. The patch does not cover this.
 func noCommandIsLostWithExpiredTask(s *state) engine.Reason {
 	for i := range s.requests {
@@ -109,7 +109,7 @@ func noCommandIsLostWithExpiredTask(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// everyReconciliationRuns promises that each reconcile request of the current term is served in the
+// everyReconciliationRuns requires that each reconcile request of the current term is served in the
 // end, even if the administrator never asks again.
 func everyReconciliationRuns(s *state) engine.Reason {
 	for i := range s.requests {
@@ -120,7 +120,7 @@ func everyReconciliationRuns(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// everyRepairRuns promises that the work which the ReplicationManager asks for is done in the end. Ozone would send
+// everyRepairRuns requires that the work which the ReplicationManager asks for is done in the end. Ozone would send
 // a lost command again, but the model bounds the number of commands in a run. Once that bound is reached, a request
 // that may need to be sent again is exempt.
 func everyRepairRuns(s *state) engine.Reason {

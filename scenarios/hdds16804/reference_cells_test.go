@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// broken judges the properties that have to hold in every state.
+// Fails judges the properties that have to hold in every state.
 func (r *reference) Fails() map[string]bool {
 	out := map[string]bool{"no-lost-command": false, "one-at-a-time": false, "no-stale-start": false}
 	if r.set["time"] == "on" {

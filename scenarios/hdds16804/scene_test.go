@@ -126,7 +126,7 @@ func TestSceneMarksFailureAndCause(t *testing.T) {
 		failure := enginetest.Flagged(drawing, scene.Harm)
 		cause := enginetest.Flagged(drawing, scene.Cause)
 		if !slices.Equal(failure, c.failure) || !slices.Equal(cause, c.cause) {
-			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, failure, cause, c.failure, c.cause)
+			t.Errorf("%s: failure %q and cause %q, want %q and %q", c.preset, failure, cause, c.failure, c.cause)
 		}
 	}
 }

@@ -22,7 +22,7 @@ func firstTask() engine.Challenge {
 	}
 }
 
-// walkthroughChallenges returns the challenges with which the lesson ends.
+// walkthroughChallenges returns the challenges with which the walkthrough ends.
 func walkthroughChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make d1 lose the new leader’s command to reconcile c1.",

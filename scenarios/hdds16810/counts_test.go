@@ -13,7 +13,7 @@ import (
 	"interleave/scenarios/hdds16810"
 )
 
-// violated lists the always-properties that a search found broken, with the
+// violated lists the always-properties that a search found violated, with the
 // length of the shortest schedule.
 func violated(r explore.Result) map[string]int {
 	all := map[string]int{}
@@ -36,7 +36,7 @@ func search(t *testing.T, words string) explore.Result {
 }
 
 // TestLargeGrains searches setups in which an event does less, or a datanode repairs twice. It
-// checks which always-properties break, and after how many events.
+// checks which always-properties are violated, and after how many events.
 func TestLargeGrains(t *testing.T) {
 	for _, c := range []struct {
 		setup string
@@ -50,7 +50,7 @@ func TestLargeGrains(t *testing.T) {
 		{"cap-b commands=2", map[string]int{"bcsid-held": 14, "bcsid-good": 14, "closed-complete": 16, "source-complete": 16}},
 	} {
 		if got := violated(search(t, c.setup)); !maps.Equal(got, c.want) {
-			t.Errorf("%s: broken %v, want %v", c.setup, got, c.want)
+			t.Errorf("%s: violated %v, want %v", c.setup, got, c.want)
 		}
 	}
 }
@@ -66,25 +66,25 @@ func TestLargeTwoCommands(t *testing.T) {
 	r := explore.Search(context.Background(), s.Build(setup), explore.Options{MaxDepth: 18})
 	a, _ := r.Answer("bcsid-held")
 	if len(a.Schedule) != 18 {
-		t.Errorf("bcsid-held breaks after %d events, want 18: %s", len(a.Schedule), s.Codes(a.Schedule))
+		t.Errorf("bcsid-held is violated after %d events, want 18: %s", len(a.Schedule), s.Codes(a.Schedule))
 	}
 }
 
-// TestLargeOnlyLowers compares the patch with the shipped code in whole rounds, from all
+// TestLargeOnlyLowers compares the patch with the unpatched code in whole rounds, from all
 // prefixes of d2 and d3: it never raises more, and data and trees are the same.
 func TestLargeOnlyLowers(t *testing.T) {
 	for _, d1 := range []string{"4", "corrupt-b0c1", "missing-b0c1", "gone-b0"} {
 		if raisesMore(t, "d*=cap failures=2 d1-start="+d1) {
-			t.Errorf("d1 %s: the patch raises more than the shipped code", d1)
+			t.Errorf("d1 %s: the patch raises more than the unpatched code", d1)
 		}
 	}
 	// The rule for equal trees may adopt more.
 	if !raisesMore(t, "d*=adopt-any") {
-		t.Error("adopt-any never raises more than the shipped code")
+		t.Error("adopt-any never raises more than the unpatched code")
 	}
 }
 
-// raisesMore reports whether some order of rounds breaks patch-only-lowers.
+// raisesMore reports whether some order of rounds violates patch-only-lowers.
 func raisesMore(t *testing.T, words string) bool {
 	t.Helper()
 	for start := range 25 {

@@ -43,7 +43,7 @@ func lostCalls(c scene.Context) []scene.Arrow {
 // otherContainer warns a reader who has learned from the ticket's run that BCSID 4 covers four chunks.
 const otherContainer = "This run uses another container, not the ticket’s. Its commits are numbered differently: one for each block, 0 to 2."
 
-// drawLockstepScene draws this setup, with the container BCSIDs of the shipped code beside its own.
+// drawLockstepScene draws this setup, with the container BCSIDs of the unpatched code beside its own.
 func (m *model) drawLockstepScene(p *statePair, c scene.Context) scene.Scene {
 	drawing := m.drawScene(&p.here, c)
 	datanodes := drawing.Nodes[len(drawing.Nodes)-m.nodeCount:]

@@ -35,7 +35,7 @@ func (m *model) panels() []engine.PanelView[state] {
 	return all
 }
 
-// pairPanels returns the panels of this setup, with the BCSIDs of the shipped code beside its own.
+// pairPanels returns the panels of this setup, with the BCSIDs of the unpatched code beside its own.
 func (m *model) pairPanels() []engine.PanelView[statePair] {
 	var all []engine.PanelView[statePair]
 	for i, panel := range m.panels() {

@@ -8,11 +8,11 @@ import (
 	"interleave/engine/scene"
 )
 
-// replicaFlags says which parts of a replica are a harm or a cause.
+// replicaFlags says which parts of a replica show a failure or its cause.
 type replicaFlags struct {
 	bcsid    scene.Flag
-	misleads bool   // its container BCSID is the cause of another replica's harm
-	origin   string // where a harmful container BCSID has come from, or what has capped it
+	misleads bool   // its container BCSID is the cause of another replica's failure
+	origin   string // where a container BCSID that causes a failure has come from, or what has capped it
 	tree     scene.Flag
 	chunks   [datanode.MaxChunks]scene.Flag
 	blocks   [datanode.MaxBlocks]scene.Flag
@@ -31,7 +31,7 @@ type blame struct {
 	arrows   []scene.Arrow
 }
 
-// blameReplicas returns the harms and causes to mark in a state.
+// blameReplicas returns the failures and causes to mark in a state.
 func (m *model) blameReplicas(s *state, c scene.Context) *blame {
 	b := &blame{history: history{m, c}, now: s}
 	for i := range int8(m.nodeCount) {

@@ -7,17 +7,17 @@ import (
 	"interleave/engine/ozone/datanode"
 )
 
-// Each rule is a function that is named after its promise. It returns a finding if the promise is
-// broken in a state, and the zero Reason otherwise. The constant at the end of a finding, from
+// Each property is a function that is named after what it requires. It returns a finding if the property is
+// violated in a state, and the zero Reason otherwise. The constant at the end of a finding, from
 // drawing_findings.go, only says what to highlight.
 //
 // In the finding about a chunk, {0} is the datanode, {4} the chunk, {1} its state, {2} its block,
 // and {5} the container BCSID.
 
-// allChunks is the title of [model.dataConverges]. The rules that also demand it begin with it.
+// allChunks is the title of [model.dataConverges]. The properties that also demand it begin with it.
 const allChunks = "Every replica gets all chunks that a peer can supply"
 
-// properties returns the rules, in the order of the patch matrix.
+// properties returns the model's properties, in the order of the patch matrix.
 func (m *model) properties() []engine.Property[state] {
 	all := []engine.Property[state]{
 		engine.Always("bcsid-held", "A replica holds every chunk that its BCSID covers, apart from later damage", m.bcsidCoversOnlyHeldChunks),
@@ -66,7 +66,7 @@ func (m *model) bcsidCoversOnlyIntactChunks(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// closedReplicasAreComplete promises that a CLOSED replica has an intact copy of every chunk that its BCSID covers.
+// closedReplicasAreComplete requires that a CLOSED replica has an intact copy of every chunk that its BCSID covers.
 // With scm=off nothing is closed, so it also checks the replicas that SCM would force close.
 func (m *model) closedReplicasAreComplete(s *state) engine.Reason {
 	var wouldClose nodeSet
@@ -90,7 +90,7 @@ func (m *model) closedReplicasAreComplete(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// copySourcesAreComplete promises that a replica from which SCM would copy has an intact copy of every chunk that
+// copySourcesAreComplete requires that a replica from which SCM would copy has an intact copy of every chunk that
 // its BCSID covers. It exempts a source that is marked UNHEALTHY.
 func (m *model) copySourcesAreComplete(s *state) engine.Reason {
 	view := m.scmKnowledge(s)
@@ -107,7 +107,7 @@ func (m *model) copySourcesAreComplete(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// servedBlocksHaveNoHole promises that a read which passes the checks of the container BCSID and of
+// servedBlocksHaveNoHole requires that a read which passes the checks of the container BCSID and of
 // the block BCSID finds every chunk of its block. It exempts damaged chunks.
 func (m *model) servedBlocksHaveNoHole(s *state) engine.Reason {
 	for i := range m.nodeCount {
@@ -127,7 +127,7 @@ func (m *model) servedBlocksHaveNoHole(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// dataConverges promises that in the end every replica has every chunk intact. It exempts a chunk
+// dataConverges requires that in the end every replica has every chunk intact. It exempts a chunk
 // that is intact nowhere, and the rest of its block: a repair does not write behind a hole.
 func (m *model) dataConverges(s *state) engine.Reason {
 	blockWithLoss := int8(-1)
@@ -148,7 +148,7 @@ func (m *model) dataConverges(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// bcsidConverges promises that the data converges, and that a replica with every chunk reports the
+// bcsidConverges requires that the data converges, and that a replica with every chunk reports the
 // BCSID of the last commit. It names a low BCSID first, because no further command mends that.
 func (m *model) bcsidConverges(s *state) engine.Reason {
 	var stranded nodeBits
@@ -192,7 +192,7 @@ func (m *model) isIntact(r *datanode.Replica) bool {
 	return !slices.ContainsFunc(r.Chunks[:m.layout.Chunks()], func(c datanode.Chunk) bool { return c != datanode.ChunkGood })
 }
 
-// containerCanClose promises that the data converges, and that no UNHEALTHY replica with a higher BCSID then keeps
+// containerCanClose requires that the data converges, and that no UNHEALTHY replica with a higher BCSID then keeps
 // the container QUASI_CLOSED. As long as no healthy replica is complete, SCM is right not to close the container.
 func (m *model) containerCanClose(s *state) engine.Reason {
 	if why := m.dataConverges(s); !why.Well() {
@@ -237,12 +237,12 @@ func (m *model) someReplicaBecameComplete(s *state) engine.Reason {
 	return engine.Because("no reconciled replica is complete with the full BCSID yet")
 }
 
-// lockstepProperty returns the rule that exists only with lockstep=on.
+// lockstepProperty returns the property that exists only with lockstep=on.
 func (m *model) lockstepProperty() engine.Property[statePair] {
 	return engine.Always("patch-only-lowers", "No container BCSID is higher than without the patch", m.patchOnlyLowers)
 }
 
-// patchOnlyLowers promises that each replica is as in the same run without the patch, except that its
+// patchOnlyLowers requires that each replica is as in the same run without the patch, except that its
 // container BCSID may be lower.
 func (m *model) patchOnlyLowers(p *statePair) engine.Reason {
 	for i := range m.nodeCount {

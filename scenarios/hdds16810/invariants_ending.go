@@ -32,7 +32,7 @@ func (n narrator) hasNewDamage(s *state) bool {
 	return false
 }
 
-// knownLimit returns the preset of the known limit that a harm belongs to, or "".
+// knownLimit returns the preset of the known limit that a failure belongs to, or "".
 func (n narrator) knownLimit(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
 	if at.Rule == "bcsid-converges" || at.Rule == "closable" {

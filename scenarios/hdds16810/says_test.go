@@ -43,7 +43,7 @@ func TestGapIsShown(t *testing.T) {
 }
 
 // TestTitlesSayAllThatRulesDemand uses a run in which d3 never gets a chunk, although d1 and d2 are
-// complete and SCM would close them. Each rule that breaks there must demand the chunk in its title.
+// complete and SCM would close them. Each property that is violated there must demand the chunk in its title.
 func TestTitlesSayAllThatRulesDemand(t *testing.T) {
 	s := hdds16810.Scenario()
 	setup, err := s.Setup("cap-b")
@@ -54,11 +54,11 @@ func TestTitlesSayAllThatRulesDemand(t *testing.T) {
 	run := engine.Replay(setup.Machine(), schedule).Ended()
 	violated := run.Broken(run.Len())
 	if len(violated) != 3 {
-		t.Fatalf("%d rules are broken, want the three about the end", len(violated))
+		t.Fatalf("%d properties are violated, want the three about the end", len(violated))
 	}
 	for _, v := range violated {
 		if !strings.HasPrefix(v.Title, "Every replica gets all chunks") {
-			t.Errorf("%q is broken only because %s", v.Title, v.Reason)
+			t.Errorf("%q is violated only because %s", v.Title, v.Reason)
 		}
 	}
 	if cell, _ := run.View(run.Len()).Cell(violated[0].Cells[0]); cell.Said() != "missing" {

@@ -88,7 +88,7 @@ func TestSceneMarksFailure(t *testing.T) {
 		run := replay(t, preset)
 		drawing, _ := run.Scene(run.Len())
 		if got := enginetest.Flagged(drawing, scene.Harm); !slices.Equal(got, want) {
-			t.Errorf("%s: the harm is %q, want %q", preset, got, want)
+			t.Errorf("%s: the failure is %q, want %q", preset, got, want)
 		}
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// claimRule describes a rule that a false claim breaks.
+// claimRule describes a property that a false claim violates.
 func (n narrator) claimRule(name, label, risk string) engine.RuleEnding {
 	r := engine.RuleEnding{
 		Name:     name,
@@ -20,7 +20,7 @@ func (n narrator) claimRule(name, label, risk string) engine.RuleEnding {
 		Held:     n.heldAtClaim,
 		Patch:    n.withGrainNote(n.claimPatch),
 	}
-	if name == "bcsid-held" || name == "bcsid-good" { // the other rules say themselves what follows from it
+	if name == "bcsid-held" || name == "bcsid-good" { // the other properties say themselves what follows from it
 		r.Broken = n.claimHeadline
 		r.Threat = n.claimThreat
 		r.Effect = n.claimEffect

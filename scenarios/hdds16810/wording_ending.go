@@ -22,7 +22,7 @@ func ending(u engine.Setup) engine.Ending {
 			n.claimRule("closed-complete", "hole closed", "SCM can close a bad replica"),
 			n.claimRule("source-complete", "hole copied", "SCM can copy a bad replica"),
 			n.claimRule("no-read-of-hole", "hole read", "a read can miss a chunk"),
-			// The first broken rule is reported. "closable" and "data-converges" may be broken only because
+			// The first violated property is reported. "closable" and "data-converges" may be violated only because
 			// the run has no reconcile command left, so this one comes before them.
 			{Name: "bcsid-converges", Label: "stays behind", Risk: "a replica can get stuck",
 				Cause: n.stallCause, Broken: n.stallHeadline, Threat: n.stallThreat, Effect: n.stallEffect, Patch: n.withGrainNote(n.stallPatch)},

@@ -11,7 +11,7 @@ import (
 // action with its arguments. A Fair one that stays possible happens sooner or later, and the others may
 // never happen. Calls that begin with "record" only describe an event for the page.
 //
-// The bug has its cause in applyConf of this file, and does its harm in installFromLeader.
+// The bug has its cause in applyConf of this file, and fails in installFromLeader.
 type action = engine.Action[state]
 
 // actions returns all actions, in the order of the list of events.
@@ -49,7 +49,7 @@ func (m *model) blocksApplyConf(s *state, at engine.At) engine.Reason {
 // [ha.Members.Update] calls addOMNodeToPeers for each new member. If the OM has no snapshot provider
 // yet, that call creates one:
 //
-//   - As shipped, the new provider lacks the new member.
+//   - Without the patch, the new provider lacks the new member.
 //   - With the patch ([ha.Version.AddsAlways]), the member is added to the new provider.
 func (m *model) applyConf(s *state, at engine.At, rec *engine.Recorder) {
 	x := at[0]

@@ -196,7 +196,7 @@ func (s *state) wasMember(x int8) bool {
 	return !s.config.Has(x) && slices.ContainsFunc(n.Entries[:n.Last], func(e raft.Entry) bool { return e.Ring.Has(x) })
 }
 
-// omFlags says which parts of one OM are drawn as harm or cause.
+// omFlags says which parts of one OM are drawn as a failure or its cause.
 type omFlags struct {
 	writes, log, commit, install scene.Flag
 	// strandedByProvider is true if the OM cannot catch up because its provider lacks the leader.

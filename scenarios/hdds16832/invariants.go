@@ -6,10 +6,10 @@ import (
 	"interleave/engine/ozone/raft"
 )
 
-// Each rule is a function that is named after its promise. It returns what is wrong in a state, or the
-// zero Reason if the promise is kept. Constants that begin with "highlight" only name cells.
+// Each property is a function that is named after what it requires. It returns what is wrong in a state, or the
+// zero Reason if the property holds. Constants that begin with "highlight" only name cells.
 
-// properties returns the rules.
+// properties returns the model's properties.
 func (m *model) properties() []engine.Property[state] {
 	const toleratedTitle = "Two of three OMs can commit a write, if they are connected and one leads"
 	tolerated := engine.AlwaysEventually("one-failure-tolerated", toleratedTitle, m.twoOfThreeCommit)
@@ -65,8 +65,8 @@ func (s *state) providerFinding(x int8) engine.Reason {
 	return engine.Because("The snapshot provider of {0:om} has an OM that is not a peer"+highlightProvider, int(x))
 }
 
-// installErrorsAreHandled promises that no exception leaves OzoneManager.installSnapshotFromLeader. A
-// download that fails with an IOException keeps the promise, because that is caught.
+// installErrorsAreHandled requires that no exception leaves OzoneManager.installSnapshotFromLeader. A
+// download that fails with an IOException satisfies the property, because that is caught.
 func (m *model) installErrorsAreHandled(s *state) engine.Reason {
 	for i := range s.oms {
 		if o := &s.oms[i]; o.install.Status == ha.Failed {
@@ -79,7 +79,7 @@ func (m *model) installErrorsAreHandled(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// committedEntriesSurvive promises that no two OMs have committed different entries, and that the leader
+// committedEntriesSurvive requires that no two OMs have committed different entries, and that the leader
 // of the highest term has every committed entry. A deposed leader is exempt from the second part.
 func (m *model) committedEntriesSurvive(s *state) engine.Reason {
 	l := s.leader()
@@ -100,7 +100,7 @@ func (m *model) committedEntriesSurvive(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// laggingOMCatchesUp promises that a follower does not stay forever in a state in which the leader cannot send it
+// laggingOMCatchesUp requires that a follower does not stay forever in a state in which the leader cannot send it
 // its next entry. A follower that is down or partitioned is exempt. So are all states in which the highest term has
 // no leader, or its leader is partitioned.
 func (m *model) laggingOMCatchesUp(s *state) engine.Reason {
@@ -123,7 +123,7 @@ func (m *model) laggingOMCatchesUp(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// twoOfThreeCommit promises that a ring of three with exactly one OM down commits every entry of its
+// twoOfThreeCommit requires that a ring of three with exactly one OM down commits every entry of its
 // leader sooner or later. Exempt are states with a partition, and those without a leader, since no
 // election happens by itself.
 func (m *model) twoOfThreeCommit(s *state) engine.Reason {

@@ -57,7 +57,7 @@ func (r *reference) update(name, ring string) {
 	}
 }
 
-// addPeer: only a provider that is there already is given the new peer, as shipped.
+// addPeer: only a provider that is there already is given the new peer, as in the unpatched code.
 func (r *reference) addPeer(name, n string) {
 	o := r.om[name]
 	fresh := o.provider == nil

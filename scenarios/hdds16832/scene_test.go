@@ -107,7 +107,7 @@ func TestSceneMarksFailureAndCause(t *testing.T) {
 		failure := enginetest.Flagged(drawing, scene.Harm)
 		cause := enginetest.Flagged(drawing, scene.Cause)
 		if !slices.Equal(failure, test.failure) || !slices.Equal(cause, test.cause) {
-			t.Errorf("%s at %d: harm %q and cause %q, want %q and %q", test.preset, test.step, failure, cause, test.failure, test.cause)
+			t.Errorf("%s at %d: failure %q and cause %q, want %q and %q", test.preset, test.step, failure, cause, test.failure, test.cause)
 		}
 	}
 }

@@ -112,8 +112,8 @@ func factsIf(condition bool, f engine.Facts) engine.Facts {
 	return 0
 }
 
-// searchParameters returns all that guards, effects and rules read beside the state. Two pairs of
-// versions compute the same function in different ways, as TestEquivalentVersions shows forevery
+// searchParameters returns all that guards, effects and properties read beside the state. Two pairs of
+// versions compute the same function in different ways, as TestEquivalentVersions shows for every
 // input.
 func (m *model) searchParameters() model {
 	p := *m

@@ -23,7 +23,7 @@ func firstTask() engine.Challenge {
 	}
 }
 
-// walkthroughChallenges returns the challenges with which the lesson ends.
+// walkthroughChallenges returns the challenges with which the walkthrough ends.
 func walkthroughChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make a write hang: om1 fails to catch up, and om3 is down.",

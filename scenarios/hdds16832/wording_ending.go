@@ -85,7 +85,7 @@ func ending(u engine.Setup) engine.Ending {
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
 
-// isFirstPeerLeftOut reports whether the step that breaks a rule creates the snapshot provider of om1
+// isFirstPeerLeftOut reports whether the step that violates a property creates the snapshot provider of om1
 // without one of its peers.
 func isFirstPeerLeftOut(at engine.Moment) bool {
 	before, after := &stateAt(at, at.Harm-1).oms[om1].members, &stateAt(at, at.Harm).oms[om1].members
@@ -223,7 +223,7 @@ func (n narrator) describeMissingPeer(at engine.Moment) string {
 	return ""
 }
 
-// describeGoodEnd returns the promise that a run has kept.
+// describeGoodEnd returns a sentence about the property that has held in a run.
 func (n narrator) describeGoodEnd(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	x := firstOM(func(x int8) bool {

@@ -18,7 +18,7 @@ func (m *model) actions() []action {
 }
 
 // applyActions returns what the apply thread does. DeleteBucket decides in bucketContainsSnapshot,
-// in version.go of package om, which has both the bug and the patch. As shipped, a delete marker or
+// in version.go of package om, which has both the bug and the patch. Without the patch, a delete marker or
 // an unflushed row counts as a snapshot. With the patch, a marker makes apply wait for two flushes,
 // and resume then looks into RocksDB.
 func (m *model) applyActions() []action {

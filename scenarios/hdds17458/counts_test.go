@@ -10,7 +10,7 @@ import (
 
 // reach is a plain breadth-first search of the events that may happen: the
 // number of states, and for each always-property the length of the shortest
-// schedule that breaks it.
+// schedule that violates it.
 func reach(m engine.Machine, may func(engine.EventInfo) bool) (states int, shortest map[string]int) {
 	type reached struct {
 		state engine.State
@@ -61,11 +61,11 @@ func TestNoEviction(t *testing.T) {
 	m := hdds17458.Scenario()
 	_, violated := reach(m.Build(m.Default()), func(e engine.EventInfo) bool { return e.Code != "e1" })
 	if n := violated["agreement"]; n != 15 { // om2 can still be the early one
-		t.Errorf("without om1's eviction agreement breaks after %d events, want 15 with the roles exchanged", n)
+		t.Errorf("without om1's eviction agreement is violated after %d events, want 15 with the roles exchanged", n)
 	}
 	_, violated = reach(m.Build(m.Default()), func(e engine.EventInfo) bool { return e.Action != "evict" })
 	if n, is := violated["agreement"]; is {
-		t.Errorf("without any eviction agreement breaks after %d events", n)
+		t.Errorf("without any eviction agreement is violated after %d events", n)
 	}
 	setup, events, err := m.Preset("report")
 	if err != nil {
@@ -87,7 +87,7 @@ func TestNoEviction(t *testing.T) {
 	for n := range trace.Steps {
 		for _, v := range trace.Broken(n) {
 			if v.Property == "agreement" {
-				t.Errorf("the report's schedule without om1's evict events breaks agreement at step %d", n)
+				t.Errorf("the report's schedule without om1's evict events violates agreement at step %d", n)
 			}
 		}
 	}

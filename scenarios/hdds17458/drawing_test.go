@@ -153,7 +153,7 @@ func TestFailureAndCause(t *testing.T) {
 	} {
 		drawing, _ := replay(t, tt.preset).Scene(tt.step)
 		if got := enginetest.Flagged(drawing, scene.Harm); !slices.Equal(got, tt.failure) {
-			t.Errorf("%s, step %d: the harm is %q, want %q", tt.preset, tt.step, got, tt.failure)
+			t.Errorf("%s, step %d: the failure is %q, want %q", tt.preset, tt.step, got, tt.failure)
 		}
 		if got := enginetest.Flagged(drawing, scene.Cause); !slices.Equal(got, tt.cause) {
 			t.Errorf("%s, step %d: the cause is %q, want %q", tt.preset, tt.step, got, tt.cause)

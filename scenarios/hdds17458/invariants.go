@@ -7,7 +7,7 @@ import (
 	"interleave/engine/ozone/om"
 )
 
-// properties returns the rules. delete-succeeds is among them only if the log lets an OM delete the
+// properties returns the model's properties. delete-succeeds is among them only if the log lets an OM delete the
 // bucket, since a bucket with a live snapshot must not be deleted.
 func (m *model) properties() []engine.Property[state] {
 	progress := engine.Eventually("progress", "Every DeleteBucket returns, unless its OM is down", m.everyDeleteIsAnswered)
@@ -47,7 +47,7 @@ func (m *model) answersAgree(s *state) engine.Reason {
 }
 
 // flushedDataAgrees holds if every two OMs have the same rows, as far as rowsAgree compares them. An
-// OM that has terminated breaks it, since it cannot catch up until it is restarted.
+// OM that has terminated violates it, since it cannot catch up until it is restarted.
 func (m *model) flushedDataAgrees(s *state) engine.Reason {
 	for k := range m.omCount {
 		if s.oms[k].Process == om.Terminated {
@@ -118,7 +118,7 @@ func (m *model) snapshotsProtectBucket(s *state) engine.Reason {
 // installed a checkpoint past that entry never applies it, and need not answer.
 //
 // While an OM is down, only a paused flush thread counts. Otherwise OMs that crash in turn forever
-// would break the rule in every version, and so would a leader for which nobody holds an election.
+// would violate the property in every version, and so would a leader for which nobody holds an election.
 func (m *model) everyDeleteIsAnswered(s *state) engine.Reason {
 	if m.isAnyOMDown(s) && !m.isHeldUpByPause(s) {
 		return engine.Reason{}

@@ -94,7 +94,7 @@ func (o *refOM) quiet() bool {
 	return o.state == "UP" && o.wait < 0 && len(o.current) == 0 && len(o.ready) == 0 && len(o.evictQueue) == 0
 }
 
-// broken judges the five properties that have to hold in every state.
+// Fails judges the five properties that have to hold in every state.
 func (r *reference) Fails() map[string]bool {
 	out := map[string]bool{
 		"agreement":       false,

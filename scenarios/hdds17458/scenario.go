@@ -61,7 +61,7 @@ func Scenario() *engine.Scenario {
 		Severity:   severity,
 		Releases:   releases,
 		Scope:      searchScopeText,
-		Safeguards: []engine.Safeguard{{Rule: "no-termination"}}, // the fix that the ticket rejects breaks it
+		Safeguards: []engine.Safeguard{{Rule: "no-termination"}}, // the fix that the ticket rejects violates it
 		Build:      buildMachine,
 		Ending:     newEnding,
 		EventKinds: eventKinds,

@@ -22,7 +22,7 @@ func firstTask() engine.Challenge {
 	}
 }
 
-// walkthroughChallenges returns the challenges with which the lesson ends.
+// walkthroughChallenges returns the challenges with which the walkthrough ends.
 func walkthroughChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make one OM delete the bucket, and the other one refuse.",

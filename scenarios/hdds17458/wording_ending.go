@@ -194,9 +194,9 @@ func (n narrator) findWrongRefusal(s *state) (k, entry int) {
 	return -1, 0
 }
 
-// isCausedByRefusal reports whether a wrong refusal explains why the rule at.Rule is broken: by step
+// isCausedByRefusal reports whether a wrong refusal explains why the property at.Rule is violated: by step
 // at.Harm, an OM has refused a DeleteBucket that the log allows. For state-agreement, no OM may have
-// terminated, since that breaks the rule too.
+// terminated, since that violates the property too.
 func (n narrator) isCausedByRefusal(at engine.Moment) bool {
 	k, _ := n.findWrongRefusal(stateAt(at, at.Harm))
 	return k >= 0 && (at.Rule != "state-agreement" || n.noOMTerminated(at))
@@ -230,8 +230,8 @@ func (n narrator) divergenceCause(at engine.Moment) string {
 	return ""
 }
 
-// refusalTimingText returns a clause on how step at.Step decided the harm of a wrongly refused
-// DeleteBucket, such as "when om2 applied DeleteBucket before it had flushed the purge". It returns
+// refusalTimingText returns a clause on how step at.Step made the wrong refusal of a DeleteBucket
+// inevitable, such as "when om2 applied DeleteBucket before it had flushed the purge". It returns
 // "" if no such refusal is the cause, or if it has not happened by that step.
 func (n narrator) refusalTimingText(at engine.Moment) string {
 	k, entry := n.findWrongRefusal(stateAt(at, at.Harm))
@@ -272,7 +272,7 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 // describeStall returns why a DeleteBucket is never answered at step at.Harm: a clause on what is
 // wrong, such as "DeleteBucket never enters the log", and a sentence each on its cause and its
 // effect. Each is "" if there is nothing to say.
-func (n narrator) describeStall(at engine.Moment) (violated, cause, effect string) {
+func (n narrator) describeStall(at engine.Moment) (violation, cause, effect string) {
 	s := stateAt(at, at.Harm)
 	const paused = "DeleteBucket waits for a flush inside the apply thread. So it is stuck while a test hook pauses the flush thread."
 	if k := slices.IndexFunc(s.oms[:n.omCount], func(o om.OM) bool { return waitsForPausedFlush(&o) }); k >= 0 {
@@ -292,14 +292,14 @@ func (n narrator) describeStall(at engine.Moment) (violated, cause, effect strin
 	return "DeleteBucket never enters the log", cause, "No OM gets that DeleteBucket until a leader has flushed DeleteSnapshot."
 }
 
-// progressRuleEnding returns the texts for the rule that every DeleteBucket returns.
+// progressRuleEnding returns the texts for the property that every DeleteBucket returns.
 func (n narrator) progressRuleEnding() engine.RuleEnding {
 	return engine.RuleEnding{
 		Name:   "progress",
 		Label:  "no answer",
 		Risk:   "a DeleteBucket can get stuck",
 		Threat: kit.Text("an OM will never answer DeleteBucket"),
-		Broken: func(at engine.Moment) string { violated, _, _ := n.describeStall(at); return violated },
+		Broken: func(at engine.Moment) string { violation, _, _ := n.describeStall(at); return violation },
 		Cause:  func(at engine.Moment) string { _, cause, _ := n.describeStall(at); return cause },
 		Effect: func(at engine.Moment) string { _, _, effect := n.describeStall(at); return effect },
 		Patch: func(at engine.Moment) string {

@@ -25,7 +25,7 @@ func (m *model) actions() []action {
 // leaderStatus is getLeaderStatus of OzoneManagerRatisServer, on which reads, writes and background
 // services rely. [om.Pipeline.Status] computes it:
 //
-//   - As shipped, a leader is ready once Ratis has handed out its startup entry, whatever is still in
+//   - Without the patch, a leader is ready once Ratis has handed out its startup entry, whatever is still in
 //     the apply queue.
 //   - The patch is the branch NeedsTerm there: the last applied index must also be in the current term.
 func (m *model) leaderStatus(s *state, x int8) om.Status {

@@ -41,7 +41,7 @@ func (s *searched) all(t *testing.T, words string) explore.Result {
 }
 
 // cell is what the table has for a property: the length of a shortest schedule
-// that breaks it, or T.
+// that violates it, or T.
 func (s *searched) cell(t *testing.T, words, property string) string {
 	t.Helper()
 	a, there := s.all(t, words).Answer(property)
@@ -65,7 +65,7 @@ func TestLargeTable(t *testing.T) {
 }
 
 // table compares every cell with what another search of the same rules has
-// found: by version the lengths of shortest schedules that break a property.
+// found: by version the lengths of shortest schedules that violate a property.
 func (s *searched) table(t *testing.T) {
 	const ring, none = " before=1", " before=1 reads=none service=other"
 	columns := []struct{ set, property string }{

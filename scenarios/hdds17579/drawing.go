@@ -23,7 +23,7 @@ func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	return scene.Scene{Nodes: nodes, Outlook: m.sceneCaption(s)}
 }
 
-// isStaleRead reports whether a rule about the freshness of reads is broken.
+// isStaleRead reports whether a property about the freshness of reads is violated.
 func isStaleRead(c scene.Context) bool {
 	return slices.ContainsFunc(c.Broken, func(property string) bool { return strings.HasPrefix(property, "fresh-") && property != "fresh-answer" })
 }

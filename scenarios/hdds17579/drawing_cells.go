@@ -171,7 +171,7 @@ func (m *model) logStrip(s *state, x int8) engine.Table {
 	return t
 }
 
-// slotWords returns an entry in the room of a slot: "w1" or "startup entry".
+// slotWords names an entry briefly enough to fit a slot: "w1" or "startup entry".
 func (m *model) slotWords(n *raft.Node, i int8) string {
 	if n.At(i).Conf() {
 		return "startup entry"

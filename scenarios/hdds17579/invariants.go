@@ -8,13 +8,13 @@ import (
 	"interleave/engine/ozone/raft"
 )
 
-// Each rule is a function that is named after its promise. It returns what is wrong in a state, or the
-// zero Reason if the promise is kept. Constants that begin with "highlight" only name cells.
+// Each property is a function that is named after what it requires. It returns what is wrong in a state, or the
+// zero Reason if the property holds. Constants that begin with "highlight" only name cells.
 //
-// Some promises are about the moment of an event. The effect then calls a function of this file, which
-// stands below the rule and notes the result in the state.
+// Some properties are about the moment of an event. The effect then calls a function of this file, which
+// stands below the property and notes the result in the state.
 
-// properties returns the rules. A read mode or a service that the setup does not use has none.
+// properties returns the model's properties. A read mode or a service that the setup does not use has none.
 func (m *model) properties() []engine.Property[state] {
 	var all []engine.Property[state]
 	for mode, isUsed := range m.readModes {
@@ -66,8 +66,8 @@ func (m *model) readyMeansApplied(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// readyMeansFlushed promises that such an OM has also flushed those writes. Only the patch promises
-// that, so without it a failure is no defect.
+// readyMeansFlushed requires that such an OM has also flushed those writes. The property is optional
+// without the patch, so there a violation is no defect.
 func (m *model) readyMeansFlushed(s *state) engine.Reason {
 	for x := range int8(oms) {
 		if o, n := s.omAndLog(x); m.reportsReady(s, x) && o.Flushed < lastEarlierWrite(n) {
@@ -86,7 +86,7 @@ func (m *model) isAnyOMPatched() bool {
 	return slices.ContainsFunc(m.versions[:], func(v om.Readiness) bool { return v.NeedsTerm })
 }
 
-// leaderReadIsFresh returns the rule for reads of one mode that arrive at a leader: the answer has
+// leaderReadIsFresh returns the property for reads of one mode that arrive at a leader: the answer has
 // every write that was acknowledged before the read arrived. There are two exemptions:
 //
 //   - an answer that a follower or a deposed leader gives at once (indexOwedOnArrival)
@@ -100,7 +100,7 @@ func (m *model) leaderReadIsFresh(mode om.Mode) func(*state) engine.Reason {
 	}
 }
 
-// followerReadIsFresh promises that a read which arrives at a follower finds every write that was acknowledged
+// followerReadIsFresh requires that a read which arrives at a follower finds every write that was acknowledged
 // before it arrived. Only reads through Ratis count, because a follower's local answer is exempt.
 func (m *model) followerReadIsFresh(s *state) engine.Reason {
 	if r := &s.client.read; r.isStale() && !r.arrivedAtLeader {
@@ -151,7 +151,7 @@ func (m *model) answeredWrites(s *state, r *read, after, through int8) (writes w
 	return writes
 }
 
-// writeSeesEarlierTerms promises that a leader runs preExecute only after it has executed every write
+// writeSeesEarlierTerms requires that a leader runs preExecute only after it has executed every write
 // of earlier terms. It also fails if the new write does not depend on them.
 func writeSeesEarlierTerms(s *state) engine.Reason {
 	switch c := &s.client; {
@@ -172,7 +172,7 @@ func (s *state) noteEarlyAdmission(x int8) {
 	}
 }
 
-// serviceStartsCaughtUp promises that a background service starts only on a leader that has executed
+// serviceStartsCaughtUp requires that a background service starts only on a leader that has executed
 // every write of earlier terms.
 func serviceStartsCaughtUp(s *state) engine.Reason {
 	if r := &s.service; r.startedTooEarly {
@@ -183,7 +183,7 @@ func serviceStartsCaughtUp(s *state) engine.Reason {
 
 func (s *state) noteServiceStart(x int8) { s.service.startedTooEarly = !s.hasAppliedEarlierTerms(x) }
 
-// serviceUsesFreshState promises that a run which submits its request in a later term has seen every
+// serviceUsesFreshState requires that a run which submits its request in a later term has seen every
 // write before that term. A run that stays in one term is left to serviceStartsCaughtUp.
 func serviceUsesFreshState(s *state) engine.Reason {
 	if r := &s.service; r.submittedStale {
@@ -200,7 +200,7 @@ func (s *state) noteServiceRequest(x int8) {
 	}
 }
 
-// idleLeaderIsReady promises that a leader reports ready once it has reached its startup entry and flushed
+// idleLeaderIsReady requires that a leader reports ready once it has reached its startup entry and flushed
 // everything. It catches a fix that makes a leader wait for too long.
 func (m *model) idleLeaderIsReady(s *state) engine.Reason {
 	for x := range int8(oms) {
@@ -217,7 +217,7 @@ func (m *model) isIdleNotReady(s *state, x int8) bool {
 	return n.Role == raft.Leader && o.Handed >= n.StartIndex() && n.Between(o.Flushed, o.Handed) == 0 && m.leaderStatus(s, x) != om.LeaderReady
 }
 
-// leaderBecomesReady promises that the leader of the highest term reports ready sooner or later. Exempt
+// leaderBecomesReady requires that the leader of the highest term reports ready sooner or later. Exempt
 // are states with a fault, and those without a leader, since no election happens by itself.
 func (m *model) leaderBecomesReady(s *state) engine.Reason {
 	l := s.leader()
@@ -227,7 +227,7 @@ func (m *model) leaderBecomesReady(s *state) engine.Reason {
 	return engine.Because("{0:om} is the leader, but not ready ~ {0:om} never becomes ready"+highlightStatus, int(l))
 }
 
-// readGetsAnswer promises that a client which waits or retries gets an answer sooner or later. It has
+// readGetsAnswer requires that a client which waits or retries gets an answer sooner or later. It has
 // the exemptions of leaderBecomesReady.
 func (m *model) readGetsAnswer(s *state) engine.Reason {
 	r := &s.client.read

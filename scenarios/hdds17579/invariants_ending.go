@@ -19,7 +19,7 @@ func (n narrator) isRestingPlace(at engine.State) bool {
 	return s.client.read.phase == answered && s.client.read.om == s.leader()
 }
 
-// isRestored reports whether a fresh read has followed the stale one, and no other harm was done.
+// isRestored reports whether a fresh read has followed the stale one, and no other failure has occurred.
 func (n narrator) isRestored(at engine.Moment) bool {
 	failed := stateAt(at, at.Harm)
 	s := stateAt(at, at.Step)
@@ -29,7 +29,7 @@ func (n narrator) isRestored(at engine.Moment) bool {
 	return failed.client.read.isStale() && !hasOtherFailure && s.oms[r.om].Executed >= r.owedThrough && n.isFresh(s)
 }
 
-// isReadyBeforeApplied reports whether OM x breaks readyMeansApplied.
+// isReadyBeforeApplied reports whether OM x violates readyMeansApplied.
 func (n narrator) isReadyBeforeApplied(s *state, x int8) bool {
 	return n.reportsReady(s, x) && !s.hasAppliedEarlierTerms(x)
 }
@@ -45,7 +45,7 @@ const (
 	byLowIndex              // the read index is below an acknowledged write
 )
 
-// stalePath returns the path of the read that does the harm.
+// stalePath returns the path of the read that fails.
 func (n narrator) stalePath(at engine.Moment) readPath {
 	s := stateAt(at, at.Harm)
 	r := &s.client.read
@@ -102,8 +102,8 @@ func (n narrator) findPatchGap(at engine.Moment) patchGap {
 	return noGap
 }
 
-// knownLimit returns the preset of the known limit that a run shows, or "". Several limits break the
-// same rule, so the path of the read tells them apart.
+// knownLimit returns the preset of the known limit that a run shows, or "". Several limits violate the
+// same property, so the path of the read tells them apart.
 func (n narrator) knownLimit(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
 	switch {

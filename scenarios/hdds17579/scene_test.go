@@ -115,7 +115,7 @@ func TestSceneMarksFailureAndCause(t *testing.T) {
 		failure := enginetest.Flagged(drawing, scene.Harm)
 		cause := enginetest.Flagged(drawing, scene.Cause)
 		if !slices.Equal(failure, test.failure) || !slices.Equal(cause, test.cause) {
-			t.Errorf("%s at %d: harm %q and cause %q, want %q and %q", test.preset, test.step, failure, cause, test.failure, test.cause)
+			t.Errorf("%s at %d: failure %q and cause %q, want %q and %q", test.preset, test.step, failure, cause, test.failure, test.cause)
 		}
 	}
 }
@@ -200,7 +200,7 @@ func TestRefusalStandsOut(t *testing.T) {
 	}
 }
 
-// TestExemptReadIsExplained has a follower and a deposed leader that miss a write, which breaks no rule.
+// TestExemptReadIsExplained has a follower and a deposed leader that miss a write, which violates no property.
 func TestExemptReadIsExplained(t *testing.T) {
 	for _, query := range []string{
 		"v=third.full.option.linearizable.lease.on.reads.any&e=w1.r1-2.c1.h1.a1.rd3-n",

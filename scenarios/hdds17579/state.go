@@ -54,7 +54,7 @@ type client struct {
 	read            read
 }
 
-// read is the client's last read, which asks forevery key. Fields that its phase does not need are
+// read is the client's last read, which asks for every key. Fields that its phase does not need are
 // zero, so that equal situations are equal states.
 type read struct {
 	phase           readPhase
@@ -65,7 +65,7 @@ type read struct {
 	readIndex       int8
 	signalled       bool // Ratis 3.0 to 3.2.1 has released the read: see awaitReadIndex
 	// owedThrough says that the OM still owes the client the acknowledged writes up to this index. It
-	// is only noted for the rules about fresh reads: see indexOwedOnArrival and indexOwedAfterAnswer.
+	// is only noted for the properties about fresh reads: see indexOwedOnArrival and indexOwedAfterAnswer.
 	owedThrough   int8
 	foundThrough  int8      // the answer has the writes up to this index
 	lockedBuckets bucketSet // the answer says nothing about the keys of these buckets

@@ -34,7 +34,7 @@ func every(t *testing.T, words string, look func(n int, s *state)) engine.Space 
 	return space
 }
 
-// length is how many events a shortest way to some state takes; -1: there is
+// length is how many events a shortest path to some state takes; -1: there is
 // none.
 func length(t *testing.T, words string, is func(*state) bool) int {
 	t.Helper()

@@ -22,7 +22,7 @@ func firstTask() engine.Challenge {
 	}
 }
 
-// walkthroughChallenges returns the challenges with which the lesson ends.
+// walkthroughChallenges returns the challenges with which the walkthrough ends.
 func walkthroughChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal: "Make a default read return KEY_NOT_FOUND for an acknowledged write.",

@@ -42,7 +42,7 @@ func joinWrites(writes []int8, separator string) string {
 	return strings.Join(names, separator)
 }
 
-// writeList names some writes in little room: "w1, w2" or "w1 to w4".
+// writeList names some writes briefly: "w1, w2" or "w1 to w4".
 func writeList(writes []int8) string {
 	if n := len(writes); n > 2 && int(writes[n-1]-writes[0]) == n-1 {
 		return writeName(writes[0]) + " to " + writeName(writes[n-1])

@@ -32,7 +32,7 @@ func ending(u engine.Setup) engine.Ending {
 	return engine.Ending{
 		Rules: append(properties, []engine.RuleEnding{
 			// An early write can go wrong only if it needs a bucket that the leader has not applied yet.
-			// A plain key is still written correctly, so there the rule marks only a cause of harm.
+			// A plain key is still written correctly, so there the property marks only a possible cause of failure.
 			{
 				Name:     "write-admission",
 				IsCause:  !n.writesNeedBucket,
@@ -163,7 +163,7 @@ func (n narrator) describeNeverReady(at engine.Moment) string {
 	return "the leader " + omNames[stateAt(at, at.Step).leader()] + " never becomes ready"
 }
 
-// describeGoodEnd returns the promise that a run has kept, or "" if it broke the rule.
+// describeGoodEnd returns a sentence about the property that has held in a run, or "" if the run violated it.
 func (n narrator) describeGoodEnd(at engine.Moment) string {
 	if !kit.Keeps(at.Trace, at.Rule) {
 		return ""
@@ -212,7 +212,7 @@ func (n narrator) refusesUntilCaughtUp(at engine.Moment) string {
 	return omNames[x] + " refuses the read until it has applied " + kit.Only(flushes, "and flushed ") + writes
 }
 
-// describePatchEffect returns how a step differs from the same step as shipped, or "".
+// describePatchEffect returns how a step differs from the same step without the patch, or "".
 func (n narrator) describePatchEffect(at engine.Moment, baseline engine.Trace) string {
 	s := stateAt(at, at.Step)
 	other := engine.StateAt[state](baseline, at.Step)

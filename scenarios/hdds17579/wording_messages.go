@@ -46,7 +46,7 @@ func (m *model) messageLabel(t engine.Transition[state], message engine.Message)
 	return ""
 }
 
-// requestLabel names a request to an OM. A read asks forevery key, and is named after the
+// requestLabel names a request to an OM. A read asks for every key, and is named after the
 // acknowledged ones.
 func (m *model) requestLabel(t engine.Transition[state]) string {
 	switch t.Action {

@@ -2,7 +2,7 @@ package kafkakip101
 
 import "interleave/engine"
 
-// properties returns the rules. The main invariant is durable, and in-sync is about its cause.
+// properties returns the model's properties. The main invariant is durable, and in-sync is about its cause.
 func properties() []engine.Property[state] {
 	return []engine.Property[state]{
 		engine.Always("durable", "The leader has every acknowledged record", leaderHasAckedRecords),

@@ -55,7 +55,7 @@ func findMissingRecord(s *state) (int8, ack) {
 	return -1, ack{}
 }
 
-// lossText returns a function that fills the broker and the record of the harm into format.
+// lossText returns a function that fills the broker and the record of the failure into format.
 func lossText(format string) func(engine.Moment) string {
 	return func(at engine.Moment) string {
 		i, a := findMissingRecord(stateAt(at, at.Harm))

@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 )
 
-// Budgets joins the names of spent budgets for [engine.Ending.Spent], and leaves out the empty
+// Budgets joins the names of the bounds that a run has reached for [engine.Ending.Spent], and leaves out the empty
 // ones: "terms, writes and crashes".
 func Budgets(names ...string) string {
 	names = slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == "" })

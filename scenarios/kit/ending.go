@@ -51,7 +51,7 @@ func Happens(t engine.Trace, step int, actions ...string) bool {
 	return step > 0 && t.Steps[step].Happened() && slices.Contains(actions, t.Event(step).Action)
 }
 
-// Keeps reports whether no step of a run breaks a rule.
+// Keeps reports whether no step of a run violates the property.
 func Keeps(t engine.Trace, property string) bool {
 	violates := func(v engine.Verdict) bool { return v.Property == property && v.Outcome == engine.Broken }
 	return !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return slices.ContainsFunc(s.Verdicts, violates) })

@@ -347,7 +347,7 @@ func (m *model) elect(s *state, at engine.At, r *engine.Recorder) {
 	s.commit(r)
 }
 
-// The rules.
+// The properties.
 
 func lostRecord(s *state) engine.Reason {
 	for offset, value := range s.acked {

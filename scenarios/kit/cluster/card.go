@@ -92,7 +92,7 @@ func joinDetail(item scene.Item) string {
 	return item.Text + " (" + item.Sub + ")"
 }
 
-// Blame marks a cell of this component as the cause, for as long as a rule is broken. Call it only
+// Blame marks a cell of this component as the cause, for as long as a property is violated. Call it only
 // in the states in which the cell is to blame.
 func (c *Card) Blame(property, key string) { c.blamed = append(c.blamed, blame{property, key}) }
 

@@ -1,5 +1,5 @@
 // Package cluster models nodes that exchange messages and crash. The author writes what a node does
-// and shows. The package adds the network, the faults with their budgets, the cells and the stage.
+// and shows. The package adds the network, the faults with their bounds, the cells and the diagram.
 //
 // A model has three types. N is the state of one node, and M is a message. G is the state outside the nodes, such as
 // what a client knows. They consist of integers, booleans, arrays, [List] and [Set]. A [Spec] has the
@@ -8,7 +8,7 @@
 // # Generated events
 //
 // Messages wait on links, one in each direction between two nodes, and can be delayed for any time.
-// A fault has events only if the scenario has its setting, which is its budget for one run.
+// A fault has events only if the scenario has its setting, which is its bound for one run.
 //
 //	code     event                                          setting
 //	d2-1     node 2 receives the oldest message of node 1
@@ -18,7 +18,7 @@
 //	x2, r2   node 2 crashes, and restarts                   Crashes
 //
 // Receiving and restarting are fair, and no fault is. A message to a node that is down waits for
-// the restart, or is lost without using up the budget. [Spec.Connections] changes that.
+// the restart, or is lost without counting towards the bound. [Spec.Connections] changes that.
 //
 // # Bounds
 //

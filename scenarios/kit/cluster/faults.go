@@ -9,7 +9,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// fault is a kind of fault with a budget.
+// fault is a kind of fault with a bound.
 type fault int8
 
 const (
@@ -20,7 +20,7 @@ const (
 	faultKinds
 )
 
-// faults has the key of each setting, its title and note, and the reason when its budget is used up.
+// faults has the key of each setting, its title and note, and the reason when its bound is reached.
 var faults = [faultKinds]struct{ key, title, note, usedUp string }{
 	crashes: {
 		key:    "crashes",
@@ -66,7 +66,7 @@ func Duplicates(choices ...int) engine.Switch { return duplicates.boundSetting(c
 // in one run. Messages on different links arrive in any order anyway.
 func Reorders(choices ...int) engine.Switch { return reorders.boundSetting(choices) }
 
-// bounds has the budget of each fault in a setup, or -1 if the scenario has no such setting.
+// bounds has the bound of each fault in a setup, or -1 if the scenario has no such setting.
 type bounds [faultKinds]int8
 
 func boundsOf(u engine.Setup) (b bounds) {
@@ -96,7 +96,7 @@ func (b bounds) absenceReason(f fault) string {
 const (
 	running     engine.Facts = 1                         // a bit for each node that is up
 	stopped                  = running << MaxNodes       // a bit for each node that is down
-	withinBound              = stopped << MaxNodes       // a bit for each fault whose budget is not used up
+	withinBound              = stopped << MaxNodes       // a bit for each fault whose bound is not reached
 	carrying                 = withinBound << faultKinds // a bit for each link that has a message
 )
 
@@ -152,7 +152,7 @@ func (c *builder[N, M, G]) addCrashes() {
 	}, c.restart, func(at engine.At) engine.Facts { return stopped << at[0] })
 }
 
-// requireBound returns a reason if the budget of a fault is used up.
+// requireBound returns a reason if the bound of a fault is reached.
 func (c *builder[N, M, G]) requireBound(s *State[N, M, G], f fault) engine.Reason {
 	return kit.Require(s.used[f] < c.bounds[f], faults[f].usedUp)
 }

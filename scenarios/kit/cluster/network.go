@@ -62,7 +62,7 @@ func requireMessage[N, M, G comparable](s *State[N, M, G], at engine.At) engine.
 	return kit.Require(n > 0, "no message is on its way")
 }
 
-// faultGuard returns the guard of a fault that needs a message and some of its budget.
+// faultGuard returns the guard of a fault that needs a message, and whose bound must not be reached.
 func (c *builder[N, M, G]) faultGuard(f fault) func(*State[N, M, G], engine.At) engine.Reason {
 	return func(s *State[N, M, G], at engine.At) engine.Reason {
 		return cmp.Or(requireMessage(s, at), c.requireBound(s, f))

@@ -87,7 +87,7 @@ type Outside[N, M, G comparable] struct {
 	Show func(*State[N, M, G], *Card)
 }
 
-// Compile returns the machine for the setup u, from which it takes the budgets of the faults. It panics if the
+// Compile returns the machine for the setup u, from which it takes the bounds of the faults. It panics if the
 // Spec lacks something that the setup needs.
 func (spec Spec[N, M, G]) Compile(u engine.Setup) engine.Machine {
 	return engine.Compile(spec.Model(u))

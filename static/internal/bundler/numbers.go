@@ -2,7 +2,8 @@ package main
 
 import "fmt"
 
-// numberAttributes lists the attributes by which package stage passes a number to stage.css, with their largest values.
+// numberAttributes lists the attributes by which package diagram passes a number to stage.css, with their largest
+// values.
 var numberAttributes = []struct {
 	name    string
 	largest int

@@ -55,7 +55,7 @@ func (s *Site) WriteMetrics(w io.Writer) {
 }
 
 // logAndTimeRequests logs each response and records its duration, whether a page or a socket has asked for it. It
-// logs the route and not the URL, because a URL may be long, and a room's URL is secret.
+// logs the route and not the URL, because a URL may be long, and a classroom's URL is secret.
 func (s *Site) logAndTimeRequests(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Upgrade") != "" { // a socket; each of its responses is recorded by itself

@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	deliveryTimeout = 30 * time.Second      // for the slowest follower
+	deliveryTimeout = 30 * time.Second      // for the slowest student
 	minStepInterval = 50 * time.Millisecond // from one step to the next: a server makes quicker presenters wait
 )
 
@@ -34,17 +34,17 @@ var (
 	ErrFull      = errors.New("the server keeps no more live pages")
 )
 
-// classroom is a room of the server. Its first visitor is the presenter.
+// classroom is one class on the server under test. Its first visitor is the presenter.
 type classroom struct {
 	server          *url.URL
 	presenterNumber int    // number of the presenter among all visitors
-	path            string // path of the room's page
+	path            string // path of the classroom's page
 	cookie          string // the presenter's cookie
 	followers       []follower
 	reading         *errgroup.Group
 
 	currentStep      atomic.Pointer[presentedStep]
-	waitingFollowers atomic.Int64  // followers who have not received the current step
+	waitingFollowers atomic.Int64  // students who have not received the current step
 	allReceived      chan struct{} // gets a value when the last one has received it
 	steps            int
 }
@@ -55,7 +55,7 @@ type presentedStep struct {
 	mark  []byte // occurs in the first line of the step's messages
 }
 
-// follower records the delays and the bytes of the steps that one follower has received.
+// follower records the delays and the bytes of the steps that one student has received.
 type follower struct {
 	delays []time.Duration
 	bytes  int64
@@ -85,7 +85,7 @@ func visitorClient(server *url.URL, visitor int) *http.Client {
 	}
 }
 
-// newClassroom creates a room on the server by posting the form of the Share menu.
+// newClassroom creates a classroom on the server by posting the form of the Share menu.
 func newClassroom(p Plan, first int, reading *errgroup.Group) (*classroom, error) {
 	server, err := url.Parse(p.Server)
 	if err != nil || server.Scheme != "http" || server.Host == "" {
@@ -182,7 +182,7 @@ func (r *classroom) presentUntil(ctx context.Context, p Plan, until time.Time) e
 	return nil
 }
 
-// showStepAndWait sends an address as the presenter, and waits until every follower has received
+// showStepAndWait sends an address as the presenter, and waits until every student has received
 // it.
 func (r *classroom) showStepAndWait(ctx context.Context, c *live.Conn, revision int, address string) error {
 	r.waitingFollowers.Store(int64(len(r.followers)))

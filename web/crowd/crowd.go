@@ -13,27 +13,27 @@ import (
 
 // Limits of a plan.
 const (
-	MostFollowers = 10_000 // in all rooms together
+	MostFollowers = 10_000 // in all classrooms together
 	Longest       = time.Minute
 )
 
 // Plan describes the load to put on a server.
 type Plan struct {
 	Server     string        // its address, http://127.0.0.1:8080/
-	Classrooms int           // number of rooms, which step concurrently
-	Followers  int           // number of followers in each room
+	Classrooms int           // number of classrooms, which step concurrently
+	Followers  int           // number of students in each classroom
 	For        time.Duration // how long the presenters step
-	Every      time.Duration // between two steps of a room, at least; the slowest follower may need longer
+	Every      time.Duration // between two steps of a classroom, at least; the slowest student may need longer
 	Steps      []string      // addresses that presenters go through, "/s/…", again and again
 }
 
 // Result holds the counts and the delays that were measured.
 type Result struct {
-	Steps      int             // steps that the presenters of all rooms took
-	Deliveries int             // times that a step reached a follower
+	Steps      int             // steps that the presenters of all classrooms took
+	Deliveries int             // times that a step reached a student
 	Bytes      int64           // size of all deliveries together
 	Elapsed    time.Duration   // from the first step to the last delivery
-	delays     []time.Duration // from the presenter's step to the follower, sorted
+	delays     []time.Duration // from the presenter's step to the student, sorted
 }
 
 // Within returns a quantile of the delivery times, such as the median for 0.5.
@@ -44,8 +44,8 @@ func (r Result) Within(part float64) time.Duration {
 	return r.delays[max(0, int(math.Ceil(part*float64(len(r.delays))))-1)]
 }
 
-// Run creates the rooms, connects all followers, and measures the delivery of the presenters'
-// steps. The rooms stay on the server until they expire.
+// Run creates the classrooms, connects all students, and measures the delivery of the presenters'
+// steps. The classrooms stay on the server until they expire.
 func Run(ctx context.Context, p Plan) (r Result, err error) {
 	ctx, end := context.WithCancel(ctx)
 	defer end()
@@ -79,7 +79,7 @@ func Run(ctx context.Context, p Plan) (r Result, err error) {
 	return r, nil
 }
 
-// createAndJoinClassrooms creates the rooms of a plan and connects their followers. The goroutines that read their
+// createAndJoinClassrooms creates the classrooms of a plan and connects their students. The goroutines that read their
 // sockets belong to the errgroup reading.
 func createAndJoinClassrooms(ctx context.Context, p Plan, reading *errgroup.Group) ([]*classroom, error) {
 	var coming errgroup.Group

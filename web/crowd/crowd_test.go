@@ -31,7 +31,7 @@ func steps(t testing.TB) (all []string) {
 	return all
 }
 
-// classrooms is a server with rooms, as viz has it.
+// classrooms returns a server that hosts classes, as viz does.
 func classrooms(t testing.TB, sockets int) string {
 	t.Helper()
 	kept, err := store.Open(t.TempDir(), slog.New(slog.DiscardHandler))
@@ -52,8 +52,8 @@ func classrooms(t testing.TB, sockets int) string {
 	return server.URL
 }
 
-// Each step reaches every follower of its room, and the run then ends. If the server cannot take all
-// followers, Run returns ErrFull.
+// Each step reaches every student of its classroom, and the run then ends. If the server cannot take all
+// students, Run returns ErrFull.
 func TestRun(t *testing.T) {
 	t.Run("six_rooms_with_twenty_followers", func(t *testing.T) {
 		plan := crowd.Plan{
@@ -88,7 +88,7 @@ func TestRun(t *testing.T) {
 		}
 		const most = 30_000
 		if bytes := int(r.Bytes) / r.Deliveries; bytes < 1000 || bytes > most {
-			t.Errorf("a step has %d bytes on its way to a follower, want 1000 to %d", bytes, most)
+			t.Errorf("a step has %d bytes on its way to a student, want 1000 to %d", bytes, most)
 		}
 	})
 	t.Run("full", func(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"interleave/engine/address"
 )
 
-// longest is a run of 2,000 events that all happen, with steps that break something.
+// longest is a run of 2,000 events that all happen, with steps that violate a property.
 func longest(t testing.TB) address.Address {
 	t.Helper()
 	s := engine.Find(listed(), "hdds-17579")

@@ -65,7 +65,7 @@ func testExportOfPresets(t *testing.T, cases []*engine.Scenario) {
 				t.Errorf("the saved page of %s, %s has %d bytes, want at most %d", s.ID, name, len(page), maxSavedPageBytes)
 			}
 			if !strings.Contains(page, `class="stage `) {
-				t.Errorf("the saved page of %s, %s has no stage", s.ID, name)
+				t.Errorf("the saved page of %s, %s has no diagram", s.ID, name)
 			}
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"interleave/engine/compare"
 )
 
-// found is a line of a verdicts.txt that has a counterexample: the rule and the events.
+// found is a line of a verdicts.txt that has a counterexample: the property and the events.
 var found = regexp.MustCompile(`^(\S+) broken.*, after (\S+)$`)
 
 // counterexample is a run that a search has found.
@@ -70,7 +70,7 @@ func TestCounterexamplesAreRed(t *testing.T) {
 					t.Errorf("%s is violated at the end of %s, but has no reason", c.property, at)
 				}
 				if violated.Defect() && compare.FirstViolation(trace, c.property) < 0 {
-					t.Errorf("compare.Breaks finds no violation of %s in %s, want one", c.property, at)
+					t.Errorf("compare.FirstViolation finds no violation of %s in %s, want one", c.property, at)
 				}
 				if violated.Kind != engine.KindEventually || violated.Optional || analysis.Extend(nil, c.setup, c.events).Stop == analysis.AtModelBound {
 					continue
@@ -84,7 +84,7 @@ func TestCounterexamplesAreRed(t *testing.T) {
 					continue
 				}
 				if !strings.Contains(page, `class="verdict bad`) || !strings.Contains(page, violated.Reason) {
-					t.Errorf("%s is broken, and its page is not red: %s", c.property, at)
+					t.Errorf("%s is violated, and its page is not red: %s", c.property, at)
 				}
 			}
 		})

@@ -44,7 +44,7 @@ func TestEndingsOnPage(t *testing.T) {
 			t.Errorf("%s: tone, endings, signs and landmarks are %q, want %q", c.at, got, want)
 		}
 		if isMarked := strings.Contains(page, `<span class="sr">failure`); isMarked && c.tone != "bad" {
-			t.Errorf("%s: the stage marks a failure, want none with the tone %q", c.at, c.tone)
+			t.Errorf("%s: the diagram marks a failure, want none with the tone %q", c.at, c.tone)
 		}
 	}
 }
@@ -144,7 +144,7 @@ func TestOutlookStandsInOnePlace(t *testing.T) {
 			t.Errorf("%s has outlooks in %q, want %q", c.at, got, c.places)
 		}
 		if c.way != "" && !strings.Contains(read(t, hrefOf(page, c.way)), `class="verdict bad`) {
-			t.Errorf("%s: %s leads to no harm", c.at, c.way)
+			t.Errorf("%s: %s leads to no failure", c.at, c.way)
 		}
 	}
 }
@@ -157,7 +157,7 @@ func testNextKeepsToTheWay(t *testing.T, p portion) {
 		page := read(t, "/s/hdds-"+at)
 		failure := find(page, "#show-me").attrs("data-plays-to")
 		if len(failure) != 1 {
-			t.Fatalf("%s announces no way to harm", at)
+			t.Fatalf("%s announces no counterexample", at)
 		}
 		planned := find(page, ".event.planned").attrs("data-event")
 		next := hrefOf(page, "go-forward")
@@ -168,18 +168,18 @@ func testNextKeepsToTheWay(t *testing.T, p portion) {
 			page = read(t, hrefOf(page, "go-forward"))
 		}
 		if step := find(page, "#view").attrs("data-step"); !slices.Equal(step, failure) {
-			t.Errorf("%s announces harm at step %s, but Next reaches it at %s", at, failure, step)
+			t.Errorf("%s announces a failure at step %s, but Next reaches it at %s", at, failure, step)
 		}
 	}
 }
 
-// TestTimelineHasNoSecondOutlook has a run whose tail does harm, but later than the announced way.
+// TestTimelineHasNoSecondOutlook has a run whose tail fails, but later than the announced counterexample.
 func TestTimelineHasNoSecondOutlook(t *testing.T) {
 	const own = "/s/hdds-17458?e=a2.a2.a2.a2"
 	shown := hrefOf(read(t, own), "show-me")
 	for at, want := range map[string][]string{own + "&k=2": nil, own: nil, shown: {"15"}} {
 		if got := find(read(t, at), "#mark-failure").attrs("data-step"); !slices.Equal(got, want) {
-			t.Errorf("%s flags harm at step %s, want %s", at, got, want)
+			t.Errorf("%s flags a failure at step %s, want %s", at, got, want)
 		}
 	}
 }

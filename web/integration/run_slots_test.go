@@ -9,7 +9,7 @@ import (
 	"interleave/engine/address"
 )
 
-// advisedPress returns where the event leads that a reader would press to cause the harm.
+// advisedPress returns where the event leads that a reader would press to cause the failure.
 func advisedPress(page string) string {
 	buttons := slices.Concat(
 		find(page, ".event-slot a.event"),
@@ -39,7 +39,7 @@ func testLabelsLeadToFailure(t *testing.T, cases []*engine.Scenario) {
 			next := advisedPress(page)
 			presses++
 			if next == "" || presses > maxPresses {
-				t.Errorf("%s: no sign leads to the harm after %d presses", at, presses)
+				t.Errorf("%s: no sign leads to the failure after %d presses", at, presses)
 				break
 			}
 			at = next

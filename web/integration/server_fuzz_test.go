@@ -50,7 +50,7 @@ func FuzzVisitor(f *testing.F) {
 }
 
 // Any message on a presenter's socket is answered, or refused with an explanation of the format.
-// The room keeps working afterwards.
+// The classroom keeps working afterwards.
 func FuzzMessage(f *testing.F) {
 	h, _, _ := keeping(f, "")
 	server := httptest.NewServer(h)
@@ -74,7 +74,7 @@ func FuzzMessage(f *testing.F) {
 	f.Fuzz(func(t *testing.T, said string) {
 		c, _, err := websocket.Dial(t.Context(), classroom, &websocket.DialOptions{HTTPHeader: presenter})
 		if err != nil {
-			t.Fatalf("the room takes no more: %v", err)
+			t.Fatalf("the classroom takes no more: %v", err)
 		}
 		defer c.CloseNow()
 		c.SetReadLimit(-1)

@@ -13,7 +13,7 @@ import (
 	"nhooyr.io/websocket"
 )
 
-// TestLargeClass has more followers than a host may guess codes. They open a room at once from one
+// TestLargeClass has more students than a host may guess codes. They open a classroom at once from one
 // address, all are let in, and all see the next step.
 func TestLargeClass(t *testing.T) {
 	h, _, _ := keeping(t, "")
@@ -31,7 +31,7 @@ func TestLargeClass(t *testing.T) {
 				return newVisitor(t, server.URL).enters(classroom)
 			}()
 			if revision, _, _ := hears(t, c); revision != 2 {
-				t.Errorf("a follower sees revision %d, want 2", revision)
+				t.Errorf("a student sees revision %d, want 2", revision)
 			}
 		})
 	}

@@ -25,14 +25,14 @@ func from(h http.Handler, host, target string, cookies ...*http.Cookie) *http.Re
 	return w.Result()
 }
 
-// code is the n-th of the codes of rooms that there are not.
+// code is the n-th code that belongs to no classroom.
 func code(n int) string {
 	const letters = "abcdefghjkmnprstvwxyz"
 	return fmt.Sprintf("zzzzz%c%c%c", letters[n/441%21], letters[n/21%21], letters[n%21])
 }
 
 // After 100 wrong codes a network is refused, even with a right code, so that guessing does not pay.
-// Other networks, and people already in the room, still get in. Right codes do not count, so a whole
+// Other networks, and people already in the classroom, still get in. Right codes do not count, so a whole
 // class can join at once from one address.
 func TestGuesses(t *testing.T) {
 	h, _, _ := keeping(t, "")
@@ -50,7 +50,7 @@ func TestGuesses(t *testing.T) {
 		}
 		for n := range 300 { // typed in capitals, which leads on and renders nothing
 			if r := from(h, network, "/room/"+strings.ToUpper(classroom[len("/room/"):])); r.Header.Get("Location") != classroom {
-				t.Fatalf("follower %d gets %d, want a redirect to %s", n, r.StatusCode, classroom)
+				t.Fatalf("student %d gets %d, want a redirect to %s", n, r.StatusCode, classroom)
 			}
 		}
 		if r := from(h, network, "/l/zzzzzzz"); r.StatusCode != http.StatusNotFound {
@@ -76,11 +76,11 @@ func TestGuesses(t *testing.T) {
 		forged := *follower
 		forged.Value = forged.Value[:len(forged.Value)-1] + "x"
 		if r := from(h, network, classroom, &forged); r.StatusCode != http.StatusTooManyRequests {
-			t.Errorf("a follower who was never there gets %d", r.StatusCode)
+			t.Errorf("a student who was never there gets %d", r.StatusCode)
 		}
 		time.Sleep(time.Second)
 		if r := from(h, network, classroom); r.StatusCode != http.StatusOK {
-			t.Errorf("a second later the room answers %d, want 200", r.StatusCode)
+			t.Errorf("a second later the classroom answers %d, want 200", r.StatusCode)
 		}
 	})
 }

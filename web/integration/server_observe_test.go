@@ -18,7 +18,7 @@ import (
 	"interleave/web"
 )
 
-// The metrics count requests, whether they came over HTTP or a socket, and the sockets and rooms that
+// The metrics count requests, whether they came over HTTP or a socket, and the sockets and classrooms that
 // are open.
 func TestMetrics(t *testing.T) {
 	h, _, _ := keeping(t, "")
@@ -62,7 +62,7 @@ func TestMetrics(t *testing.T) {
 	}
 }
 
-// Even the debug log contains no room code, cookie or handover key, including when a page fails.
+// Even the debug log contains no classroom code, cookie or handover key, including when a page fails.
 func TestLogKeepsSecrets(t *testing.T) {
 	_, kept, _ := keeping(t, "")
 	var log bytes.Buffer

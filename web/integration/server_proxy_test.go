@@ -68,7 +68,7 @@ func behindTLS(t *testing.T, asCame bool) (visitor, stranger *visitor) {
 	return visitor, stranger
 }
 
-// Behind a TLS proxy with a base path, pages, sockets, short links, rooms, QR codes and exports work
+// Behind a TLS proxy with a base path, pages, sockets, short links, classrooms, QR codes and exports work
 // and use the public address. Forms and sockets from other sites are refused.
 func TestBehindTLS(t *testing.T) {
 	for name, asCame := range map[string]bool{"path and host as they came": true, "neither": false} {
@@ -101,7 +101,7 @@ func TestBehindTLS(t *testing.T) {
 			other := v.enters(classroom)
 			says(t, socket, `{"seen":1,"step":"/class/viz`+shownNext+`"}`)
 			if revision, at, _ := hears(t, other); revision != 2 || at != "/class/viz"+shownNext {
-				t.Errorf("the room shows revision %d, %s; want revision 2, /class/viz%s", revision, at, shownNext)
+				t.Errorf("the classroom shows revision %d, %s; want revision 2, /class/viz%s", revision, at, shownNext)
 			}
 
 			if status, _, _ := stranger.opens("/class/viz/room", url.Values{"link": {shownFirst}}); status != http.StatusForbidden {

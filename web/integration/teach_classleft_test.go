@@ -33,10 +33,10 @@ func holds() held {
 	return held{serverGoroutines(), len(files), int(m.HeapAlloc)}
 }
 
-// classroomPackage is the import path by which a stack shows that its goroutine is in a room.
+// classroomPackage is the import path by which a stack shows that its goroutine is in a classroom.
 var classroomPackage = reflect.TypeFor[classroom.Registry]().PkgPath()
 
-// serverGoroutines counts the goroutines that are in a room or serve a socket.
+// serverGoroutines counts the goroutines that are in a classroom or serve a socket.
 func serverGoroutines() (n int) {
 	var stacks strings.Builder
 	_ = pprof.Lookup("goroutine").WriteTo(&stacks, 2) // a Builder takes all
@@ -49,7 +49,7 @@ func serverGoroutines() (n int) {
 	return n
 }
 
-// Visitors who join a room and leave, or who ask for unknown rooms, leak no goroutines, files or
+// Visitors who join a classroom and leave, or who ask for unknown classrooms, leak no goroutines, files or
 // memory. Nothing is written to the store for them.
 func TestClassroomLeft(t *testing.T) {
 	if !alone(t) {
@@ -98,7 +98,7 @@ func TestClassroomLeft(t *testing.T) {
 			before := holds()
 			written := size(t, file)
 			repeat(c.times, c.do)
-			const memory = 256 << 10 // bytes; what a room has of somebody who is in it is some 500
+			const memory = 256 << 10 // bytes; what a classroom has of somebody who is in it is some 500
 			for deadline := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) {
 				now := holds()
 				if now.goroutines <= before.goroutines && now.files <= before.files && now.heap <= before.heap+memory {
@@ -115,7 +115,7 @@ func TestClassroomLeft(t *testing.T) {
 	}
 	_, tally, err := presenter.enters(classroom).Read(t.Context())
 	if err != nil || !strings.Contains(string(tally), `"followers":0`) {
-		t.Errorf("when all have left, a presenter hears %s, %v; want 0 followers", tally, err)
+		t.Errorf("when all have left, a presenter hears %s, %v; want 0 students", tally, err)
 	}
 }
 

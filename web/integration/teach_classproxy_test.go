@@ -16,7 +16,7 @@ import (
 	"interleave/store"
 )
 
-// Behind a proxy with a base path, a room's page finds its socket under that path. Compressing pages
+// Behind a proxy with a base path, a classroom's page finds its socket under that path. Compressing pages
 // does not break the socket.
 func TestClassroomBehindProxy(t *testing.T) {
 	h, _, _ := keeping(t, "https://example.org/class/")
@@ -66,7 +66,7 @@ func TestClassroomBehindProxy(t *testing.T) {
 	})
 }
 
-// A page that connects to an ended or unknown room is told at once that the room has ended.
+// A page that connects to an ended or unknown classroom is told at once that the classroom has ended.
 func TestClassroomEnded(t *testing.T) {
 	h, s, _ := keeping(t, "")
 	server := httptest.NewServer(h)
@@ -84,13 +84,13 @@ func TestClassroomEnded(t *testing.T) {
 			_, b, err := c.Read(t.Context())
 			var heard struct{ Room struct{ Ended bool } }
 			if err != nil || json.Unmarshal(b, &heard) != nil || !heard.Room.Ended {
-				t.Errorf("the page hears %s, %v; want a message that the room has ended", b, err)
+				t.Errorf("the page hears %s, %v; want a message that the classroom has ended", b, err)
 			}
 		})
 	}
 }
 
-// Repeated clicks submit the form several times. Each submission leads to a room in which the sender
+// Repeated clicks submit the form several times. Each submission leads to a classroom in which the sender
 // presents.
 func TestClassroomFormTwice(t *testing.T) {
 	presenter, _ := opened(t)

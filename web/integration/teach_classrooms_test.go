@@ -59,7 +59,7 @@ func (v *visitor) opens(path string, form url.Values) (status int, at, page stri
 
 func socketOf(page string) string { return find(page, "html").attr("data-socket") }
 
-// enters opens a room and its socket.
+// enters opens a classroom and its socket.
 func (v *visitor) enters(classroom string) *websocket.Conn {
 	v.t.Helper()
 	status, _, page := v.opens(classroom, nil)
@@ -82,7 +82,7 @@ func says(t *testing.T, c *websocket.Conn, said string) {
 	}
 }
 
-// hears reads up to the next step of a room.
+// hears reads up to the next step of a classroom.
 func hears(t *testing.T, c *websocket.Conn) (revision int, at, html string) {
 	t.Helper()
 	for {
@@ -128,7 +128,7 @@ func searchAhead(t *testing.T, h http.Handler, steps ...string) {
 	}
 }
 
-// opened is a server with a room, under a path, and its presenter.
+// opened is a server with a classroom, under a path, and its presenter.
 func opened(t *testing.T) (presenter *visitor, classroom string) {
 	t.Helper()
 	h, _, _ := keeping(t, "/class")
@@ -138,13 +138,13 @@ func opened(t *testing.T) (presenter *visitor, classroom string) {
 	presenter = newVisitor(t, server.URL)
 	status, classroom, page := presenter.opens("/class/room", url.Values{"link": {"http://elsewhere" + shownFirst}})
 	if status != http.StatusOK || !strings.HasPrefix(classroom, "/class/room/") || !strings.Contains(page, `data-step="5"`) {
-		t.Fatalf("making a room leads to %d at %s, want 200 at /class/room/… with step 5", status, classroom)
+		t.Fatalf("making a classroom leads to %d at %s, want 200 at /class/room/… with step 5", status, classroom)
 	}
 	return presenter, classroom
 }
 
-// When the presenter steps, the other pages in the room receive the same bytes as a GET of the
-// fragment. A page that is opened later shows that step. A follower cannot step.
+// When the presenter steps, the other pages in the classroom receive the same bytes as a GET of the
+// fragment. A page that is opened later shows that step. A student cannot step.
 func TestClassroomShows(t *testing.T) {
 	presenter, classroom := opened(t)
 	follower := newVisitor(t, presenter.base)
@@ -153,7 +153,7 @@ func TestClassroomShows(t *testing.T) {
 	f := follower.enters(classroom)
 	says(t, f, `{"seen":1,"step":"/class`+shownNext+`"}`)
 	if revision, at, _ := hears(t, f); revision != 1 || at != "/class"+shownFirst {
-		t.Errorf("a follower who steps is brought to revision %d, %s; want revision 1, /class%s", revision, at, shownFirst)
+		t.Errorf("a student who steps is brought to revision %d, %s; want revision 1, /class%s", revision, at, shownFirst)
 	}
 	says(t, p, `{"seen":1,"step":"/class`+shownNext+`"}`)
 	if revision, at, html := hears(t, p); revision != 2 || at != "" || html != "" {
@@ -163,7 +163,7 @@ func TestClassroomShows(t *testing.T) {
 	for _, c := range []*websocket.Conn{other, f} {
 		_, _, want := fragment(t, presenter.base, wantAt)
 		if revision, at, html := hears(t, c); revision != 2 || at != wantAt || html != want {
-			t.Errorf("the room shows revision %d, %s, in %d bytes; want 2, %s, %d bytes", revision, at, len(html), wantAt, len(want))
+			t.Errorf("the classroom shows revision %d, %s, in %d bytes; want 2, %s, %d bytes", revision, at, len(html), wantAt, len(want))
 		}
 	}
 	says(t, f, `{"seen":2,"vote":2}`)
@@ -176,17 +176,17 @@ func TestClassroomShows(t *testing.T) {
 	}
 	_, _, page := newVisitor(t, presenter.base).opens(classroom, nil)
 	if !strings.Contains(page, `data-step="6"`) || !strings.Contains(page, `data-revision="2"`) || strings.Contains(page, "data-presents") {
-		t.Error("who comes late does not see the newest step as a follower")
+		t.Error("who comes late does not see the newest step as a student")
 	}
 	if !strings.Contains(page, "data-ahead") {
-		t.Error("a follower's page lacks what the presenter steps to next")
+		t.Error("a student's page lacks what the presenter steps to next")
 	}
 	if _, _, page := presenter.opens(classroom, nil); !strings.Contains(page, "data-presents") {
 		t.Error("a reload loses the presenter")
 	}
 }
 
-// An invalid, unknown or ended room code gets an explanation. Visiting a code creates no room.
+// An invalid, unknown or ended classroom code gets an explanation. Visiting a code creates no classroom.
 func TestClassroomAnswers(t *testing.T) {
 	h, s, file := keeping(t, "")
 	if _, err := s.PutClassroom("endedabc", store.Classroom{Revision: 1, Address: shownFirst, Ends: time.Now()}); err != nil {
@@ -224,14 +224,14 @@ func TestClassroomAnswers(t *testing.T) {
 	}
 }
 
-// The presenter's cookie is sent only to its room, and scripts cannot read it. The store does not
+// The presenter's cookie is sent only to its classroom, and scripts cannot read it. The store does not
 // contain the secret.
 func TestClassroomCookies(t *testing.T) {
 	h, _, file := keeping(t, "https://example.org/class/")
 	r := post(h, "/room", url.Values{"link": {shownFirst}}, "Sec-Fetch-Site", "same-origin")
 	c := r.Cookies()[0]
 	if classroom := r.Header.Get("Location"); c.Path != classroom {
-		t.Errorf("the cookie has the path %q, want the room's path %q", c.Path, classroom)
+		t.Errorf("the cookie has the path %q, want the classroom's path %q", c.Path, classroom)
 	}
 	if !c.HttpOnly {
 		t.Errorf("the cookie is %s, want HttpOnly", c)
@@ -303,27 +303,27 @@ func TestClassroomReached(t *testing.T) {
 }
 
 // Opening a handover link changes nothing until its button is clicked. The link works once, and turns
-// the previous presenter into a follower.
+// the previous presenter into a student.
 func TestClassroomHandover(t *testing.T) {
 	presenter, classroom := opened(t)
 	next := newVisitor(t, presenter.base)
 	if status, _, _ := next.opens(classroom+"/offer", url.Values{}); status != http.StatusForbidden {
-		t.Errorf("a follower's offer to hand the room over answers %d, want 403", status)
+		t.Errorf("a student's offer to hand the classroom over answers %d, want 403", status)
 	}
 	_, _, page := presenter.opens(classroom+"/offer", url.Values{})
 	key := regexp.MustCompile(`take\?key=(\w+)`).FindStringSubmatch(page)
 	if key == nil {
-		t.Fatal("the presenter gets no address to hand the room over")
+		t.Fatal("the presenter gets no address to hand the classroom over")
 	}
 	presents := func(v *visitor) bool {
 		_, _, page := v.opens(classroom, nil)
 		return strings.Contains(page, "data-presents")
 	}
 	if status, _, _ := next.opens(classroom+"/take?key="+key[1], nil); status != http.StatusOK || presents(next) || !presents(presenter) {
-		t.Error("opening the address takes the room")
+		t.Error("opening the address takes the classroom")
 	}
 	if _, at, _ := next.opens(classroom+"/take", url.Values{"key": {key[1]}}); at != classroom || !presents(next) || presents(presenter) {
-		t.Error("the button does not take the room")
+		t.Error("the button does not take the classroom")
 	}
 	if status, _, _ := presenter.opens(classroom+"/take", url.Values{"key": {key[1]}}); status != http.StatusForbidden || !presents(next) {
 		t.Errorf("the address works twice: %d", status)
@@ -343,7 +343,7 @@ func TestFollowersSeeTheCellOfAnExperiment(t *testing.T) {
 	} {
 		says(t, p, fmt.Sprintf(`{"seen":%d,"step":%q}`, i+1, walkthrough+c[0]))
 		if _, at, _ := hears(t, f); at != walkthrough+c[1] {
-			t.Errorf("at %s, a follower sees %s, want %s", c[0], at, walkthrough+c[1])
+			t.Errorf("at %s, a student sees %s, want %s", c[0], at, walkthrough+c[1])
 		}
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"interleave/engine/address"
 )
 
-// A vote names an event by its position in the list. So a follower's page, whose run ends at the
+// A vote names an event by its position in the list. So a student's page, whose run ends at the
 // current step, must list the same events in the same order as the presenter's page, which has the
 // whole run.
 func TestClassroomOffersAlike(t *testing.T) {
@@ -28,7 +28,7 @@ func TestClassroomOffersAlike(t *testing.T) {
 		presenter := offered(whole.At(step))
 		follower := offered(whole.At(step).Dropped())
 		if len(presenter) == 0 || !slices.Equal(presenter, follower) {
-			t.Errorf("at step %d the presenter has %v, and followers %v; want the same events, and at least one", step, presenter, follower)
+			t.Errorf("at step %d the presenter has %v, and students %v; want the same events, and at least one", step, presenter, follower)
 		}
 	}
 }

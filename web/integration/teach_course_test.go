@@ -40,7 +40,7 @@ func TestDetourPages(t *testing.T) {
 }
 
 // TestVerdictIsAboutTheAnswer checks that a reader who chooses an order is told whether that was
-// right, without the signs for harm, and that one who only looks at it is not judged.
+// right, without the signs of a failure, and that one who only looks at it is not judged.
 func TestVerdictIsAboutTheAnswer(t *testing.T) {
 	for query, want := range map[string][2]string{
 		"guess=own&answer=shown": {"o", "Right."},
@@ -60,7 +60,7 @@ func TestVerdictIsAboutTheAnswer(t *testing.T) {
 	}
 }
 
-// TestTasksNeedNoMenu solves the task of each lesson with the buttons on the nodes. Then it presses
+// TestTasksNeedNoMenu solves the task of each walkthrough with the buttons on the nodes. Then it presses
 // the same ones with the patch, where possible, and expects to be told that the patch has acted.
 func TestTasksNeedNoMenu(t *testing.T) {
 	for _, l := range walkthrough.Course(listed()) {
@@ -107,8 +107,8 @@ func TestVerdictComesLast(t *testing.T) {
 	}
 }
 
-// TestCoursePages checks that each summary leads through its tasks to the next lesson, that the page for teachers has
-// the same order, and that no lesson begins with its cause.
+// TestCoursePages checks that each summary leads through its tasks to the next walkthrough, that the page for teachers
+// has the same order, and that no walkthrough begins with its cause.
 func TestCoursePages(t *testing.T) {
 	h := reading()
 	course := walkthrough.Course(listed())
@@ -160,14 +160,14 @@ func solveTasks(t *testing.T, s *engine.Scenario, page string) string {
 }
 
 // TestMapOfTheCourse checks that the course has the order of the reports, that the first five
-// lessons are pinned on both maps, and that each lesson leads to the list of all.
+// walkthroughs are pinned on both maps, and that each walkthrough leads to the list of all.
 func TestMapOfTheCourse(t *testing.T) {
 	var pinned []string
 	for i, l := range walkthrough.Course(listed())[1:] {
 		sc := l.First.Scenario
 		back := "/lessons"
 		if sc.ID != listed()[i].ID {
-			t.Errorf("lesson %d is %s, want %s", l.Number, sc.ID, listed()[i].ID)
+			t.Errorf("walkthrough %d is %s, want %s", l.Number, sc.ID, listed()[i].ID)
 		}
 		if l.Number <= 5 {
 			pinned = append(pinned, sc.ID+" "+l.First.String())

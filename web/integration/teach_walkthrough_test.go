@@ -95,7 +95,7 @@ func TestWalkthroughAnswers(t *testing.T) {
 	}
 }
 
-// TestChapters checks that each chapter is filled in, and that its stage has what it speaks of and
+// TestChapters checks that each chapter is filled in, and that its diagram has what it speaks of and
 // its move. An answer leads to a page, and its outcome to the state that shows it.
 func TestChapters(t *testing.T) { testChapters(t, firstCase) }
 
@@ -126,7 +126,7 @@ func testChapters(t *testing.T, p portion) {
 				t.Errorf("%s shows none of %v", target, cells)
 			}
 			if hasControl := strings.Contains(page, `your-move`); hasControl != (c.Move != nil) {
-				t.Errorf("%s has a control on its stage: %v, want %v", target, hasControl, c.Move != nil)
+				t.Errorf("%s has a control on its diagram: %v, want %v", target, hasControl, c.Move != nil)
 			}
 			for _, vote := range find(page, `[data-vote]:not([data-vote=""])`).attrs("data-vote") {
 				if r := get(h, vote); r.StatusCode != 200 {
@@ -159,7 +159,7 @@ func TestWorksheet(t *testing.T) {
 	h := walkthroughSite(t)
 	sheet, answers, _ := strings.Cut(body(t, get(h, "/s/hdds-17458/walk")), `id="solutions"`)
 	if n := strings.Count(sheet, "data-stage="); n != 1 || strings.Contains(answers, "data-stage=") {
-		t.Errorf("the worksheet of one question has %d stages, want 1 in the question and none in the answer", n)
+		t.Errorf("the worksheet of one question has %d diagrams, want 1 in the question and none in the answer", n)
 	}
 	sheet = text(sheet)
 	answers = text(answers)
@@ -212,7 +212,7 @@ func TestMistake(t *testing.T) {
 	}
 }
 
-// TestStripsOfAWalkthroughKeepTheAnswer checks that the story does not explain what the lesson is about to ask.
+// TestStripsOfAWalkthroughKeepTheAnswer checks that the story does not explain what the walkthrough is about to ask.
 func TestStripsOfAWalkthroughKeepTheAnswer(t *testing.T) {
 	for query, explains := range map[string]bool{"&i=15": true, "&t=summary": true, "&t=summary&i=15": false} {
 		page := body(t, get(reading(), "/s/hdds-17458?k=15&p=report"+query))

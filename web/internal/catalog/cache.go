@@ -8,7 +8,7 @@ import (
 	"interleave/engine"
 )
 
-// Limits of the cache, beside its budget.
+// Limits of the cache, apart from that on memory.
 const (
 	maxCached   = 32               // scenarios
 	idleTimeout = 30 * time.Minute // after which an unused scenario is evicted, if the store has it

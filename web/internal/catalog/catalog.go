@@ -1,5 +1,5 @@
 // Package catalog finds a report or an uploaded file by its ID. It reads and caches uploads within
-// one memory budget.
+// one memory limit.
 package catalog
 
 import (
@@ -86,7 +86,7 @@ func (c *Catalog) OnEvict(forget func(*engine.Scenario)) { c.uploads.forget = fo
 // Close stops the eviction of idle uploads.
 func (c *Catalog) Close() { c.uploads.close() }
 
-// MemoryInUse returns how many bytes of the budget are taken.
+// MemoryInUse returns how many bytes count against the memory limit.
 func (c *Catalog) MemoryInUse() int64 { return c.uploads.usedBytes() }
 
 // NamesUpload reports whether a link contains the ID of an uploaded file.
@@ -183,7 +183,7 @@ func (c *Catalog) wasRemoved(ctx context.Context, e *entry) bool {
 }
 
 // loadStored reads stored files and holds their scenario. Stored files are never refused for their
-// size: they may take the whole budget.
+// size: they may take all memory up to the limit.
 func (c *Catalog) loadStored(ctx context.Context, id string) (release func(), err error) {
 	hash := strings.TrimPrefix(id, recorded.Prefix)
 	has := false
@@ -224,7 +224,7 @@ func (c *Catalog) Upload(ctx context.Context, fetch func() ([]recorded.File, err
 	return c.addUpload(ctx, readRequest{fetch: fetch})
 }
 
-// Open is like Upload for files of the server's own user, which may need more than the budget.
+// Open is like Upload for files of the server's own user, which may need more than the memory limit.
 func (c *Catalog) Open(ctx context.Context, files []recorded.File) (*engine.Scenario, error) {
 	return c.addUpload(ctx, readRequest{mayExceed: true, fetch: func() ([]recorded.File, error) { return files, nil }})
 }
@@ -248,7 +248,7 @@ func (c *Catalog) addUpload(ctx context.Context, r readRequest) (*engine.Scenari
 }
 
 // Pin keeps a scenario in memory for as long as the server runs, without saving its files. It is
-// outside the budget.
+// outside the memory limit.
 func (c *Catalog) Pin(sc *engine.Scenario) {
 	c.uploads.put(&entry{id: sc.ID, scenario: sc, pinned: true}, 0)
 }

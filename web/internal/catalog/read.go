@@ -11,7 +11,7 @@ import (
 	"interleave/store"
 )
 
-// TooLargeError is the error about an upload that needs more than the whole budget.
+// TooLargeError is the error about an upload that needs more memory than the limit allows.
 type TooLargeError struct {
 	Needs, Limit int64
 	InBrowser    bool
@@ -37,10 +37,10 @@ type readRequest struct {
 	fetch     func() ([]recorded.File, error)
 	id        string // the ID under which the files were once stored; empty if they are new
 	isStored  bool   // the store has them under id, so they are not saved
-	mayExceed bool   // neither MaxWork nor the budget refuses the files: they may take all of it
+	mayExceed bool   // neither MaxWork nor the memory limit refuses the files: they may take all of it
 }
 
-// readAndCache reads files within the budget. The caller must release the entry.
+// readAndCache reads files within the memory limit. The caller must release the entry.
 func (c *Catalog) readAndCache(ctx context.Context, r readRequest) (*entry, error) {
 	defer c.config.Memory.Busy()()
 	files, needs, err := c.fetchAndReserve(ctx, r)
@@ -119,7 +119,7 @@ func (c *Catalog) extendReservation(r readRequest, has *recorded.Memory, more re
 	return nil
 }
 
-// fitToLimit returns how much of the budget a request takes, or a TooLargeError.
+// fitToLimit returns how much memory a request takes, or a TooLargeError.
 func (c *Catalog) fitToLimit(r readRequest, needs recorded.Memory) (recorded.Memory, error) {
 	limit := c.config.MaxBytes
 	if needs.Reading > limit && !r.mayExceed {

@@ -11,7 +11,7 @@ import (
 	"interleave/web/internal/live"
 )
 
-// classroom is the in-memory state of a room. One goroutine owns it, and runs requests in turn.
+// classroom is the in-memory state of a classroom. One goroutine owns it, and runs requests in turn.
 type classroom struct {
 	registry *Registry
 	code     string
@@ -23,7 +23,7 @@ type classroom struct {
 	writing  sync.Mutex                      // serializes writes, so that the newest one wins
 	stored   store.Classroom                 // what the store has; guarded by writing
 
-	// The room's goroutine alone uses these.
+	// The classroom's goroutine alone uses these.
 	current       store.Classroom
 	lastUsed      time.Time        // when somebody came in or left
 	host          string           // the server's public host, from the last presenter who stepped
@@ -32,15 +32,15 @@ type classroom struct {
 	votes         ballot           // votes on the step shown
 	previousVotes ballot           // votes on the question whose answer is shown
 	revealsVote   bool             // the step shown has ended a vote on its next event
-	result        voteResult       // the result that was last sent to the followers
+	result        voteResult       // the result that was last sent to the students
 	ballots       []chapterBallot  // votes by chapter, the most recently shown first
-	localCount    serverCount      // the last count of the followers at this server
+	localCount    serverCount      // the last count of the students at this server
 	countTimer    <-chan time.Time // says when to count again; nil: the count is up to date
 	peers         peerCounts
 	tab           string // the ID of the presenter's open tab; empty: unknown
 	ownTab        string // the same, if it was opened at this server
 
-	remoteAddr string             // of the last presenter who stepped; searches for followers count against that host
+	remoteAddr string             // of the last presenter who stepped; searches for students count against that host
 	stopSearch context.CancelFunc // nil if the current step has needed no search
 }
 
@@ -61,7 +61,7 @@ func newClassroom(rs *Registry, code string, now store.Classroom) *classroom {
 	return r
 }
 
-// serveRequests runs the functions that runInClassroom passes to it, until the room ends or has been
+// serveRequests runs the functions that runInClassroom passes to it, until the classroom ends or has been
 // empty for a while.
 func (r *classroom) serveRequests() {
 	defer r.subscribe()()
@@ -103,7 +103,7 @@ func (r *classroom) serveRequests() {
 	}
 }
 
-// runInClassroom runs f in the goroutine of the room, and waits for it. It returns false if the room has
+// runInClassroom runs f in the goroutine of the classroom, and waits for it. It returns false if the classroom has
 // ended.
 func (r *classroom) runInClassroom(f func()) bool {
 	done := make(chan struct{})
@@ -116,7 +116,7 @@ func (r *classroom) runInClassroom(f func()) bool {
 	}
 }
 
-// classroomHeader is the part of a message that is about the room. A step or a tally names its
+// classroomHeader is the part of a message that is about the classroom. A step or a tally names its
 // revision.
 type classroomHeader struct {
 	Revision  int   `json:"revision,omitzero"`
@@ -127,8 +127,8 @@ type classroomHeader struct {
 	Followers *int  `json:"followers,omitempty"`
 	Votes     []int `json:"votes,omitempty"`  // the number of votes for each choice, up to the last choice that has any
 	Before    []int `json:"before,omitempty"` // the same for the question whose answer is shown
-	Mine      int   `json:"mine,omitzero"`    // the follower's own choice, counted from 1
-	Was       int   `json:"was,omitzero"`     // the follower's choice for the question whose answer is shown
+	Mine      int   `json:"mine,omitzero"`    // the student's own choice, counted from 1
+	Was       int   `json:"was,omitzero"`     // the student's choice for the question whose answer is shown
 
 	Revealed bool `json:"revealed,omitzero"` // Before is the result of a vote, even if it is empty
 
@@ -145,11 +145,11 @@ func encodeClassroomMessage(classroom classroomHeader, p Page) []byte {
 	}{p.URL, classroom}, p.HTML)
 }
 
-// EndedMessage returns the message for a page whose room has ended.
+// EndedMessage returns the message for a page whose classroom has ended.
 func EndedMessage() []byte { return encodeClassroomMessage(classroomHeader{Ended: true}, Page{}) }
 
-// stepMessage returns the message with the room's current step. It is rendered once for all presenters, and once for
-// all followers. Its links use the presenter's host, whichever host a follower has used.
+// stepMessage returns the message with the classroom's current step. It is rendered once for all presenters, and once
+// for all students. Its links use the presenter's host, whichever host a student has used.
 func (r *classroom) stepMessage(presents bool) []byte {
 	if r.steps[presents] == nil {
 		p := r.registry.cachedPage(r.host, r.current.Address, presents)
@@ -161,7 +161,7 @@ func (r *classroom) stepMessage(presents bool) []byte {
 	return r.steps[presents]
 }
 
-// sendStep sends the room's current step to a page. A page that may not see the step gets only its revision.
+// sendStep sends the classroom's current step to a page. A page that may not see the step gets only its revision.
 func (r *classroom) sendStep(s *Seat) {
 	if !s.maySee(r.current.Address) {
 		s.Steps.Put(encodeClassroomMessage(classroomHeader{Revision: r.current.Revision}, Page{}))
@@ -170,7 +170,7 @@ func (r *classroom) sendStep(s *Seat) {
 	s.Steps.Put(r.stepMessage(r.seats[s]))
 }
 
-// advanceToAddress shows the address of a presenter to everybody in the room.
+// advanceToAddress shows the address of a presenter to everybody in the classroom.
 func (r *classroom) advanceToAddress(by *Seat, address string) {
 	now := r.current
 	before := r.current.Address
@@ -204,7 +204,7 @@ func (r *classroom) broadcastStep(before string, by *Seat) {
 	r.scheduleCount()
 }
 
-// commitState changes the state of the room. A shared store is written first, because it decides
+// commitState changes the state of the classroom. A shared store is written first, because it decides
 // between servers. A local store is written in the background, so nobody waits for the disk; a
 // crash can then lose the last step.
 func (r *classroom) commitState(now store.Classroom) (err error) {
@@ -230,7 +230,7 @@ func (r *classroom) setCurrent(now store.Classroom) {
 	r.snapshot.Store(&now)
 }
 
-// save stores the newest state of the room.
+// save stores the newest state of the classroom.
 func (r *classroom) save() error {
 	r.writing.Lock()
 	defer r.writing.Unlock()

@@ -17,7 +17,7 @@ import (
 	"interleave/web/internal/live"
 )
 
-// class is a server with a room whose presenter has a seat.
+// class is a server with a classroom whose presenter has a seat.
 type class struct {
 	t            *testing.T
 	registry     *classroom.Registry
@@ -75,7 +75,7 @@ func (c *class) tally() heard {
 	return hear(c.t, c.presenter.Tallies)
 }
 
-// heard is a message of a room.
+// heard is a message of a classroom.
 type heard struct {
 	URL  string
 	Room struct {
@@ -135,8 +135,8 @@ func wantStep(t *testing.T, s *classroom.Seat, revision int, address string) {
 	}
 }
 
-// Each step of the presenter is rendered once and sent to all followers. A slow follower gets only the newest
-// step, and a follower who joins late gets it immediately.
+// Each step of the presenter is rendered once and sent to all students. A slow student gets only the newest
+// step, and a student who joins late gets it immediately.
 func TestStepReachesFollowers(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		var followers []*classroom.Seat
@@ -159,7 +159,7 @@ func TestStepReachesFollowers(t *testing.T) {
 		c.code = another
 		wantStep(t, c.join(classroom.Visitor{}), 1, "/s/2")
 		if n := c.rendered.Load(); n != 2 {
-			t.Errorf("two steps, one of them in two rooms, were rendered %d times, want 2", n)
+			t.Errorf("two steps, one of them in two classrooms, were rendered %d times, want 2", n)
 		}
 	})
 }
@@ -188,7 +188,7 @@ func TestOlderTab(t *testing.T) {
 	})
 }
 
-// A token for taking over a room works only once, and expires within two minutes. After the handover, the old
+// A token for taking over a classroom works only once, and expires within two minutes. After the handover, the old
 // presenter's secret no longer works.
 func TestHandover(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
@@ -196,7 +196,7 @@ func TestHandover(t *testing.T) {
 			t.Helper()
 			secret, err := c.registry.Take(c.code, token)
 			if !errors.Is(err, want) {
-				t.Errorf("taking the room over gives %v, want %v", err, want)
+				t.Errorf("taking the classroom over gives %v, want %v", err, want)
 			}
 			return secret
 		}
@@ -219,7 +219,7 @@ func TestHandover(t *testing.T) {
 			t.Error("the presenter does not hear that somebody else presents")
 		}
 		if _, err := c.registry.Offer(c.code, c.secret); !errors.Is(err, classroom.ErrRefused) {
-			t.Errorf("the old secret still offers the room: %v", err)
+			t.Errorf("the old secret still offers the classroom: %v", err)
 		}
 		c.presenter.Step(1, "/s/1")
 		wantStep(t, c.presenter, 1, "/s/0")
@@ -229,7 +229,7 @@ func TestHandover(t *testing.T) {
 	})
 }
 
-// A room ends 12 hours after its last step, and tells the pages that are still in it.
+// A classroom ends 12 hours after its last step, and tells the pages that are still in it.
 func TestClassroomExpires(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		time.Sleep(11 * time.Hour)
@@ -237,12 +237,12 @@ func TestClassroomExpires(t *testing.T) {
 		wantStep(t, c.presenter, 2, own)
 		time.Sleep(11 * time.Hour)
 		if _, err := c.registry.Lookup(c.code); err != nil {
-			t.Fatalf("the room is over too soon: %v", err)
+			t.Fatalf("the classroom is over too soon: %v", err)
 		}
 		time.Sleep(time.Hour)
 		synctest.Wait()
 		if !hear(t, c.presenter.Steps).Room.Ended {
-			t.Error("nobody hears that the room has ended")
+			t.Error("nobody hears that the classroom has ended")
 		}
 		c.presenter.Step(2, "/s/2")
 		c.presenter.Leave()
@@ -252,7 +252,7 @@ func TestClassroomExpires(t *testing.T) {
 	})
 }
 
-// A room's goroutine stops a while after everybody has left, but the room can still be joined. Trying to join
+// A classroom's goroutine stops a while after everybody has left, but the class can still be joined. Trying to join
 // with a malformed or unknown code starts no goroutine.
 func TestEmptyClassroomStops(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
@@ -266,16 +266,16 @@ func TestEmptyClassroomStops(t *testing.T) {
 			c.join(classroom.Visitor{Seen: 2}).Leave()
 		}
 		if _, err := c.registry.Join("abcdefgh", classroom.Visitor{}); !errors.Is(err, store.ErrNoClassroom) {
-			t.Errorf("joining no room gives %v", err)
+			t.Errorf("joining no classroom gives %v", err)
 		}
 		if n := c.registry.Open(); n != 1 {
-			t.Errorf("%d rooms have a goroutine, not 1", n)
+			t.Errorf("%d classrooms have a goroutine, not 1", n)
 		}
 		c.presenter.Leave()
 		time.Sleep(11 * time.Minute)
 		synctest.Wait()
 		if n := c.registry.Open(); n != 0 {
-			t.Errorf("%d rooms that nobody is in have a goroutine, want none", n)
+			t.Errorf("%d classrooms that nobody is in have a goroutine, want none", n)
 		}
 		wantStep(t, c.join(classroom.Visitor{}), 2, "/s/1")
 	})

@@ -1,6 +1,6 @@
 package classroom
 
-// Dismiss ends the class for its students, or resumes it. Only the presenter can do that. The room keeps its step,
+// Dismiss ends the class for its students, or resumes it. Only the presenter can do that. The classroom keeps its step,
 // its seats and its votes, so that nothing is lost if the presenter clicks by mistake.
 func (s *Seat) Dismiss(isDismissed bool) {
 	r := s.classroom

@@ -1,5 +1,6 @@
-// Package classroom lets a class see the step that its presenter shows. The store keeps a room's code, its address, and a
-// revision that each step increases. While somebody is in the room, one goroutine owns the rest of its state.
+// Package classroom lets a class see the step that its presenter shows. The store keeps a classroom's code, its
+// address, and a revision that each step increases. While somebody is in the classroom, one goroutine owns the rest of
+// its state.
 package classroom
 
 import (
@@ -15,7 +16,7 @@ import (
 	"interleave/web/internal/live"
 )
 
-// Limits of a room.
+// Limits of a classroom.
 const (
 	classroomTTL   = 12 * time.Hour   // after its last step
 	idleTimeout    = 10 * time.Minute // for which votes are kept when everybody has left
@@ -26,14 +27,14 @@ const (
 	MaxChoices     = 64  // what a page may offer to vote on
 )
 
-// These errors about a room's code or secret add to those of the store.
+// These errors about a classroom's code or secret add to those of the store.
 var (
 	ErrMalformed = errors.New("no room has a code like this")
 	ErrRefused   = errors.New("this is not the presenter, or no longer")
 	errClosed    = errors.New("the server ends")
 )
 
-// Page holds the part of a step page that changes from step to step, as a room sends it.
+// Page holds the part of a step page that changes from step to step, as a classroom sends it.
 type Page struct {
 	Address string // path and query of the state as they are stored, "/s/…"
 	URL     string // the URL of the rendered page, including the base path
@@ -44,11 +45,11 @@ type Page struct {
 	Search func(ctx context.Context, remoteAddr string) bool
 }
 
-// Renderer renders an address for a presenter, or for followers, who do not see the steps ahead.
+// Renderer renders an address for a presenter, or for students, who do not see the steps ahead.
 // host is used in links; if it is empty, the server's own is.
 type Renderer func(host, address string, presents bool) Page
 
-// Registry manages the rooms of a server.
+// Registry manages the classrooms of a server.
 type Registry struct {
 	store    *store.Store
 	log      *slog.Logger
@@ -66,7 +67,7 @@ type Registry struct {
 	pages map[pageKey]Page
 }
 
-// New returns the rooms of a store. The caller must close them.
+// New returns the classrooms of a store. The caller must close them.
 func New(s *store.Store, show Renderer, log *slog.Logger) *Registry {
 	ctx, end := context.WithCancel(context.Background())
 	return &Registry{
@@ -81,8 +82,8 @@ func New(s *store.Store, show Renderer, log *slog.Logger) *Registry {
 	}
 }
 
-// Stats returns the number of rooms in memory, and of the pages in them. Both are zero for a server
-// without rooms.
+// Stats returns the number of classrooms in memory, and of the pages in them. Both are zero for a server
+// without classrooms.
 func (rs *Registry) Stats() (registry, pages int) {
 	if rs == nil {
 		return 0, 0
@@ -98,7 +99,7 @@ type pageKey struct {
 	presents      bool
 }
 
-// cachedPage returns a rendered page with its fragment deflated. All rooms share the cache, because the groups of a
+// cachedPage returns a rendered page with its fragment deflated. All classrooms share the cache, because the groups of a
 // course take the same steps at about the same time. A page that still lacks a search result is not cached.
 func (rs *Registry) cachedPage(host, address string, presents bool) Page {
 	key := pageKey{host, address, presents}
@@ -125,7 +126,7 @@ func (rs *Registry) cachedPage(host, address string, presents bool) Page {
 	return p
 }
 
-// Close ends the goroutines of all rooms; the rooms are in the store.
+// Close ends the goroutines of all classrooms. Their state stays in the store.
 func (rs *Registry) Close() {
 	rs.mu.Lock()
 	rs.close()
@@ -133,7 +134,7 @@ func (rs *Registry) Close() {
 	rs.owners.Wait()
 }
 
-// Create creates a room that shows an address. Whoever has the secret presents.
+// Create creates a classroom that shows an address. Whoever has the secret presents.
 func (rs *Registry) Create(address string) (text, secret string, err error) {
 	if err := rs.store.ForgetClassrooms(); err != nil {
 		return "", "", err
@@ -143,13 +144,13 @@ func (rs *Registry) Create(address string) (text, secret string, err error) {
 		text = newCode()
 		first := store.Classroom{Revision: 1, Address: address, Secret: hashSecret(secret), Ends: time.Now().Add(classroomTTL)}
 		_, err := rs.store.PutClassroom(text, first)
-		if !errors.Is(err, store.ErrChanged) { // another room has the code, or had it
+		if !errors.Is(err, store.ErrChanged) { // another classroom has the code, or had it
 			return text, secret, err
 		}
 	}
 }
 
-// Lookup returns the state of a room without joining it. It fails with ErrMalformed or an error of
+// Lookup returns the state of a classroom without joining it. It fails with ErrMalformed or an error of
 // the store.
 func (rs *Registry) Lookup(text string) (store.Classroom, error) {
 	if !codePattern.MatchString(text) {
@@ -168,7 +169,7 @@ func (rs *Registry) Lookup(text string) (store.Classroom, error) {
 	return now, err
 }
 
-// withClassroom runs f in the goroutine of a room, and starts that if need be.
+// withClassroom runs f in the goroutine of a classroom, and starts that if need be.
 func (rs *Registry) withClassroom(text string, f func(*classroom) error) error {
 	for {
 		now, err := rs.Lookup(text)

@@ -12,7 +12,7 @@ import (
 	"interleave/web/internal/classroom"
 )
 
-// TestStepIsSentAgain checks that followers get a step again when its search has ended, also if the
+// TestStepIsSentAgain checks that students get a step again when its search has ended, also if the
 // server was busy at first, and that their votes stay. A step that the class has left is not sent.
 func TestStepIsSentAgain(t *testing.T) {
 	kept, err := store.Open(t.TempDir(), slog.New(slog.DiscardHandler))
@@ -50,7 +50,7 @@ func TestStepIsSentAgain(t *testing.T) {
 		results <- false
 		time.Sleep(time.Minute) // on the clock of synctest
 		if got := hear(t, follower.Steps).html; got != "pending" {
-			t.Errorf("while the server is busy, the follower has %q, want \"pending\"", got)
+			t.Errorf("while the server is busy, the student has %q, want \"pending\"", got)
 		}
 		searched.Store("/s/2")
 		results <- true

@@ -17,7 +17,7 @@ import (
 	"interleave/web/internal/live"
 )
 
-// servers are two that share a store, with a room whose presenter is at the first.
+// servers are two that share a store, with a classroom whose presenter is at the first.
 type servers struct {
 	nats      *storetest.Server
 	one, two  class
@@ -76,7 +76,7 @@ func shows(address string) func(heard) bool {
 	return func(h heard) bool { return h.html == "page of "+address }
 }
 
-// Two servers that share a store serve one room: steps, votes and a handover reach the pages of both.
+// Two servers that share a store serve one classroom: steps, votes and a handover reach the pages of both.
 func TestTwoServers(t *testing.T) {
 	s := inTwoServers(t)
 	follower := s.two.join(classroom.Visitor{Voter: "f", Seen: 1})
@@ -94,7 +94,7 @@ func TestTwoServers(t *testing.T) {
 	await(t, "the tab is brought forward", older.Steps, shows("/s/2"))
 	await(t, "the class is there, too", follower.Steps, shows("/s/2"))
 
-	// The room is taken over at the other server.
+	// The classroom is taken over at the other server.
 	token, err := s.one.registry.Offer(s.one.code, s.one.secret)
 	if err != nil {
 		t.Fatal(err)
@@ -105,17 +105,17 @@ func TestTwoServers(t *testing.T) {
 	}
 	await(t, "somebody else presents", s.presenter.Tallies, func(h heard) bool { return h.Room.Taken })
 	if _, err := s.one.registry.Take(s.one.code, token); !errors.Is(err, classroom.ErrRefused) {
-		t.Errorf("the room is taken over twice: %v", err)
+		t.Errorf("the classroom is taken over twice: %v", err)
 	}
 	next := s.one.join(classroom.Visitor{Secret: secret, Seen: 3})
 	next.Step(3, "/s/3")
 	await(t, "the new presenter leads", follower.Steps, shows("/s/3"))
 	if now, err := s.two.registry.Lookup(s.two.code); err != nil || now.Revision != 4 {
-		t.Errorf("the room is %+v, %v, want revision 4", now, err)
+		t.Errorf("the classroom is %+v, %v, want revision 4", now, err)
 	}
 }
 
-// A follower who reconnects to another server is counted once and keeps their vote.
+// A student who reconnects to another server is counted once and keeps their vote.
 func TestFollowerChangesServer(t *testing.T) {
 	s := inTwoServers(t)
 	here := s.one.join(classroom.Visitor{Voter: "f", Seen: 1})
@@ -140,7 +140,7 @@ func TestFollowerChangesServer(t *testing.T) {
 }
 
 // While the shared store is down, the presenter is told that nobody sees the step, and a reload still finds
-// the room. Once the store is back, the step reaches the followers.
+// the classroom. Once the store is back, the step reaches the students.
 func TestStoreAway(t *testing.T) {
 	s := inTwoServers(t)
 	follower := s.two.join(classroom.Visitor{Seen: 1})
@@ -165,7 +165,7 @@ func TestDismissalReachesOtherServers(t *testing.T) {
 	s.presenter.Dismiss(true)
 	await(t, "the class has ended", follower.Dismissals, func(h heard) bool { return h.dismissal() == "true" })
 	if now, err := s.two.registry.Lookup(s.two.code); err != nil || !now.Dismissed {
-		t.Errorf("a reload gives %+v, %v, want a dismissed room", now, err)
+		t.Errorf("a reload gives %+v, %v, want a dismissed classroom", now, err)
 	}
 	s.presenter.Dismiss(false)
 	await(t, "the class goes on", follower.Dismissals, func(h heard) bool { return h.dismissal() == "false" })

@@ -8,7 +8,7 @@ import (
 	"interleave/web/internal/classroom"
 )
 
-// Each follower has one vote on the current step, and keeps it after a reload. Only the presenter is sent the
+// Each student has one vote on the current step, and keeps it after a reload. Only the presenter is sent the
 // counts.
 func TestVotes(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
@@ -16,7 +16,7 @@ func TestVotes(t *testing.T) {
 			t.Helper()
 			got := c.tally().Room
 			if got.Followers != followers || !slices.Equal(got.Votes, votes) {
-				t.Fatalf("the presenter hears %+v; want %d followers, votes %v", got, followers, votes)
+				t.Fatalf("the presenter hears %+v; want %d students, votes %v", got, followers, votes)
 			}
 		}
 		a := c.join(classroom.Visitor{Voter: "a", Seen: 1})
@@ -28,7 +28,7 @@ func TestVotes(t *testing.T) {
 		a.Leave()
 		a = c.join(classroom.Visitor{Voter: "a", Seen: 1})
 		if got := hear(t, a.Tallies).Room.Mine; got != 3 {
-			t.Errorf("after a reload the follower has chosen %d, not 3", got)
+			t.Errorf("after a reload the student has chosen %d, not 3", got)
 		}
 		a.Vote(1, 1)
 		want(2, 2)
@@ -43,12 +43,12 @@ func TestVotes(t *testing.T) {
 		a.Vote(1, 2) // for what is not shown any more
 		want(3)
 		if got := hear(t, b.Tallies); got.Room.Followers != 0 {
-			t.Errorf("a follower hears %+v, want no count of followers", got)
+			t.Errorf("a student hears %+v, want no count of students", got)
 		}
 	})
 }
 
-// The votes on a question stay while its answer is shown, and a follower who reloads is told their own vote.
+// The votes on a question stay while its answer is shown, and a student who reloads is told their own vote.
 // The next chapter begins without votes.
 func TestVotesSurviveAnswer(t *testing.T) {
 	const question, answer = "/s/x/walk/a", "/s/x/walk/a?answer=shown"
@@ -71,7 +71,7 @@ func TestVotesSurviveAnswer(t *testing.T) {
 		a.Leave()
 		a = c.join(classroom.Visitor{Voter: "a", Seen: 4})
 		if got := hear(t, a.Tallies).Room; got.Was != 2 || got.Mine != 0 {
-			t.Errorf("after a reload the follower hears %+v, not that it was 2", got)
+			t.Errorf("after a reload the student hears %+v, not that it was 2", got)
 		}
 		late := c.join(classroom.Visitor{Voter: "late", Seen: 4})
 		late.Recall(4, 1)
@@ -163,7 +163,7 @@ func TestTabsCountAsOneFollower(t *testing.T) {
 		}
 		c.join(classroom.Visitor{Voter: "b", Seen: 1}).Leave()
 		if got := c.tally().Room; got.Followers != 1 || !slices.Equal(got.Votes, []int{1}) {
-			t.Errorf("the presenter hears %+v; want 1 follower with 1 vote", got)
+			t.Errorf("the presenter hears %+v; want 1 student with 1 vote", got)
 		}
 	})
 }
@@ -196,7 +196,7 @@ func TestEachCellHasItsVotes(t *testing.T) {
 	})
 }
 
-// Every follower hears the result of a vote once it is revealed, even one who has not voted or who joins later.
+// Every student hears the result of a vote once it is revealed, even one who has not voted or who joins later.
 func TestFollowersHearTheResult(t *testing.T) {
 	const step = "/s/x?k=1"
 	inClass(t, func(t *testing.T, c *class) {

@@ -6,19 +6,19 @@ import (
 	"interleave/engine"
 )
 
-// modelLimit follows the refusal of a budget that no setting lifts.
+// modelLimit follows the refusal of a bound that no setting lifts.
 const modelLimit = ". That is a limit of the model."
 
-// FindBounded returns each event that a budget forbids after run. It is cheap enough for every page: it tries no
-// other setup unless there is such an event, and then only the settings of those budgets.
+// FindBounded returns each event that a bound forbids after run. It is cheap enough for every page: it tries no
+// other setup unless there is such an event, and then only the settings of those bounds.
 func FindBounded(setup engine.Setup, run engine.Trace, machines Machines) []Injection {
 	all := refusedEvents(setup, run, func(engine.EventInfo) bool { return false })
 	raiseBounds(setup, run, machines, all)
 	return all
 }
 
-// raiseBounds raises each budget until it forbids none of the given events, and records the change in them. If a
-// budget cannot be raised that far, the event's reason says that this is a limit of the model.
+// raiseBounds raises each bound until it forbids none of the given events, and records the change in them. If a
+// bound cannot be raised that far, the event's reason says that this is a limit of the model.
 func raiseBounds(setup engine.Setup, run engine.Trace, machines Machines, all []Injection) {
 	for _, sw := range setup.Scenario().Settings {
 		raiseBound(setup, run, machines, sw, all)
@@ -30,7 +30,7 @@ func raiseBounds(setup engine.Setup, run engine.Trace, machines Machines, all []
 	}
 }
 
-// raiseBound tries the higher choices of one setting on the events whose budget names it.
+// raiseBound tries the higher choices of one setting on the events whose bound names it.
 func raiseBound(setup engine.Setup, run engine.Trace, machines Machines, sw engine.Switch, all []Injection) {
 	needsSetting := func(f Injection) bool { return f.isAtBound && f.Bound.Setting == sw.Key }
 	if !slices.ContainsFunc(all, needsSetting) {

@@ -51,7 +51,7 @@ func TestBoundedEvents(t *testing.T) {
 	}
 }
 
-// A budget names its guard by the text of the refusal. If a guard is reworded, its events lose their button.
+// A bound names its guard by the text of the refusal. If a guard is reworded, its events lose their button.
 func TestRulesGiveEachBound(t *testing.T) {
 	for _, s := range reports {
 		if unused := unusedBounds(s); len(unused) > 0 {
@@ -68,11 +68,11 @@ func TestRulesGiveEachBound(t *testing.T) {
 	reworded := *engine.Find(reports, "hdds-16804")
 	reworded.Budgets = []engine.Budget{{Refusal: "SCM has no more commands"}}
 	if len(unusedBounds(&reworded)) != 1 {
-		t.Error("a budget that no guard gives counts as used")
+		t.Error("a bound that no guard gives counts as used")
 	}
 }
 
-// unusedBounds returns the budgets that refuse no event in the presets of s, their tails, and some random runs.
+// unusedBounds returns the bounds that refuse no event in the presets of s, their tails, and some random runs.
 func unusedBounds(s *engine.Scenario) []engine.Budget {
 	const randomRuns = 200
 	unused := slices.Clone(s.Budgets)

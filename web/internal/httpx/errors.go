@@ -143,7 +143,7 @@ func (e *Env) RenderProblem(w http.ResponseWriter, r *http.Request, status int, 
 func (e *Env) newProblem(r *http.Request, status int, heading, sentence string, links []page.NavLink) page.Problem {
 	p := page.Problem{
 		Frame: e.Frame(heading+" · Interleave", "pages.css"), Heading: heading, Sentence: sentence,
-		Links: append(slices.Clip(links), page.NavLink{Label: "All reports", Href: e.Path("/")}), // requests may share ways
+		Links: append(slices.Clip(links), page.NavLink{Label: "All reports", Href: e.Path("/")}), // requests may share links
 	}
 	if status == http.StatusOK {
 		p.Here = e.PrintedURL(r, e.Path(r.URL.RequestURI()))

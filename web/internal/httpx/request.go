@@ -77,7 +77,7 @@ func wantsJSON(r *http.Request) bool {
 func RoutePattern(r *http.Request) string { return chi.RouteContext(r.Context()).RoutePattern() }
 
 // LogTarget returns what the log may say about a request: the URL for a scenario's page, and otherwise only the
-// route. That keeps room codes and handover keys out of the log.
+// route. That keeps classroom codes and handover keys out of the log.
 func LogTarget(r *http.Request) string {
 	if at := RoutePattern(r); !strings.HasPrefix(at, "/s/") {
 		return at

@@ -17,7 +17,7 @@ import (
 )
 
 // Two pages are sent the same messages, and one of them does not read. The server drops that page, while the
-// other page gets every message. A page's message about its room reaches OnMessage.
+// other page gets every message. A page's message about its classroom reaches OnMessage.
 func TestFrozenFollower(t *testing.T) {
 	l := defaultLimits()
 	l.write = time.Second
@@ -68,7 +68,7 @@ func TestFrozenFollower(t *testing.T) {
 	}
 	send(t, quick, `{"room":{"vote":1}}`)
 	if got := <-said; got != `{"vote":1}` {
-		t.Errorf("the room hears %s, want the page's vote for 1", got)
+		t.Errorf("the classroom hears %s, want the page's vote for 1", got)
 	}
 	quick.CloseNow()
 	if err := s.Shutdown(t.Context()); err != nil {
@@ -76,7 +76,7 @@ func TestFrozenFollower(t *testing.T) {
 	}
 }
 
-// A page in a room gets a heartbeat when there is nothing else to send, so that it can notice a lost
+// A page in a classroom gets a heartbeat when there is nothing else to send, so that it can notice a lost
 // connection. Other pages send requests, and need no heartbeat.
 func TestHeartbeatInClassroom(t *testing.T) {
 	l := defaultLimits()

@@ -9,7 +9,7 @@ import (
 	"github.com/klauspost/compress/flate"
 )
 
-// Deflater deflates fragments for pages in a room. A socket would compress a message for each
+// Deflater deflates fragments for pages in a classroom. A socket would compress a message for each
 // page that gets it; this is done once for all of them. The zero value is ready.
 type Deflater struct {
 	writers sync.Pool // creating a writer takes ten times as long as compressing a fragment

@@ -116,14 +116,14 @@ func (s *Sockets) Shutdown(ctx context.Context) error {
 	}
 }
 
-// Subscription connects a socket to a room. The socket sends the messages in the mailboxes, and
-// passes what the page sends to the room to OnMessage. The zero value is no room.
+// Subscription connects a socket to a classroom. The socket sends the messages in the mailboxes, and
+// passes what the page sends to the classroom to OnMessage. The zero value is no classroom.
 type Subscription struct {
 	Steps, Tallies, Tabs, Dismissals Mailbox
 	OnMessage                        func(said json.RawMessage)
 }
 
-// Conn is the socket of a page, for a program that visits a room. It writes Text.
+// Conn is the socket of a page, for a program that visits a classroom. It writes Text.
 type Conn = websocket.Conn
 
 // Text is the kind of message that a page sends.
@@ -144,7 +144,7 @@ type socket struct {
 	replies      Mailbox // answers to the page
 }
 
-// Hijack implements [http.Hijacker]. In a room it enlarges the write buffer: with the default of 4
+// Hijack implements [http.Hijacker]. In a classroom it enlarges the write buffer: with the default of 4
 // KB, a step takes two or three system calls.
 func (p *socket) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	c, b, err := http.NewResponseController(p.ResponseWriter).Hijack()
@@ -155,7 +155,7 @@ func (p *socket) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	return c, b, err
 }
 
-// Serve is like ServeHTTP, for a page that may be in a room. In a room, each fragment is deflated once for all
+// Serve is like ServeHTTP, for a page that may be in a classroom. There, each fragment is deflated once for all
 // pages. Elsewhere the socket compresses each answer separately, because keeping the context of earlier answers
 // would cost 1.2 MB for every open socket.
 func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) {
@@ -211,7 +211,7 @@ func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) 
 
 // isWebKit reports whether a user agent is Safari or a browser on iOS. These browsers are reported to drop a socket
 // when a permessage-deflate message comes in several frames, which is how the library sends it. So they get their
-// steps as pages in a room do: deflated by us, in one frame.
+// steps as pages in a classroom do: deflated by us, in one frame.
 func isWebKit(userAgent string) bool {
 	const chromium = "AppleWebKit/537.36" // the version that it has claimed since its fork
 	return strings.Contains(userAgent, "AppleWebKit/") && !strings.Contains(userAgent, chromium)
@@ -253,7 +253,7 @@ type request struct {
 	URL string `json:"url"`
 	// Closed has the IDs of the tabs and menus that the answer may leave out.
 	Closed []string `json:"closed"`
-	// Classroom is a message to the page's room. A request with one has no address.
+	// Classroom is a message to the page's classroom. A request with one has no address.
 	Classroom json.RawMessage `json:"room"`
 }
 
@@ -301,7 +301,7 @@ func readLoop(ctx context.Context, p *socket, requests chan<- request) {
 }
 
 // answerLoop handles the requests in their order. After ctx has ended, it only passes on what the
-// page has told its room.
+// page has told its classroom.
 func (s *Sockets) answerLoop(ctx context.Context, p *socket, requests <-chan request) {
 	for q := range requests {
 		if q.URL == "" {

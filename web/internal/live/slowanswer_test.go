@@ -42,7 +42,7 @@ func TestSocketIsReadDuringAnswer(t *testing.T) {
 	}
 }
 
-// TestAnswerStopsWhenPageLeaves also checks that what the page has last told its room still arrives.
+// TestAnswerStopsWhenPageLeaves also checks that what the page has last told its classroom still arrives.
 func TestAnswerStopsWhenPageLeaves(t *testing.T) {
 	begun := make(chan struct{})
 	events := make(chan string, 3)

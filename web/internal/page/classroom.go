@@ -7,10 +7,10 @@ import (
 	"github.com/a-h/templ"
 )
 
-// Classroom describes the room in which a step page is shown.
+// Classroom describes the classroom in which a step page is shown.
 type Classroom struct {
 	Code     string
-	Self     string // address of the room
+	Self     string // address of the classroom
 	Revision int    // of the step shown
 	At       string // address of what is shown
 	Presents bool   // the page is the presenter's
@@ -18,13 +18,13 @@ type Classroom struct {
 	IsDismissed bool // the presenter has ended the class
 
 	// What follows is for the presenter.
-	Link   string        // whole address of the room, as others reach it
+	Link   string        // whole address of the classroom, as others reach it
 	QR     string        // Link as a QR code, in a data URL; empty: nobody else can open it
 	Alone  string        // the command that opens this server to others; empty: they can already reach it
-	Course []CourseEntry // the lessons to which the class can move on
+	Course []CourseEntry // the walkthroughs to which the class can move on
 }
 
-// CourseEntry is a lesson with the challenges of its report, which have their goals as labels.
+// CourseEntry is a walkthrough with the challenges of its report, which have their goals as labels.
 type CourseEntry struct {
 	Walkthrough NavLink
 	Challenges  []NavLink
@@ -33,21 +33,21 @@ type CourseEntry struct {
 // spacedCode returns the code in two halves, which are easier to read and to type.
 func (r *Classroom) spacedCode() string { return r.Code[:len(r.Code)/2] + " " + r.Code[len(r.Code)/2:] }
 
-// classroomKey is the context key of a Room.
+// classroomKey is the context key of a Classroom.
 type classroomKey struct{}
 
-// WithClassroom returns a context in which pages are rendered as part of a room.
+// WithClassroom returns a context in which pages are rendered as part of a classroom.
 func WithClassroom(ctx context.Context, r *Classroom) context.Context {
 	return context.WithValue(ctx, classroomKey{}, r)
 }
 
-// ClassroomFrom returns the room that WithClassroom has stored, or nil.
+// ClassroomFrom returns the classroom that WithClassroom has stored, or nil.
 func ClassroomFrom(ctx context.Context) *Classroom {
 	r, _ := ctx.Value(classroomKey{}).(*Classroom)
 	return r
 }
 
-// socketURL returns the URL of the page's socket, or of its room's.
+// socketURL returns the URL of the page's socket, or of its classroom's.
 func (f Frame) socketURL(ctx context.Context) string {
 	if r := ClassroomFrom(ctx); r != nil {
 		return fmt.Sprintf("%s/ws?seen=%d", r.Self, r.Revision)
@@ -56,7 +56,7 @@ func (f Frame) socketURL(ctx context.Context) string {
 }
 
 // classroomAttrs tells the script which step the page shows. The script cannot read that from the URL, which names only
-// the room.
+// the classroom.
 func classroomAttrs(ctx context.Context) templ.Attributes {
 	r := ClassroomFrom(ctx)
 	if r == nil {

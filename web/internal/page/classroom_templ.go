@@ -269,7 +269,7 @@ func inviteMenu(r *Classroom) templ.Component {
 	})
 }
 
-// courseMenu renders the menu with which a presenter takes the class to another lesson or to a
+// courseMenu renders the menu with which a presenter takes the class to another walkthrough or to a
 // challenge.
 //
 //go:noinline

@@ -649,7 +649,7 @@ func PollingView(f Frame, say string, isWaiting bool) templ.Component {
 	})
 }
 
-// Bar renders the header of a page without a stage, with the page's links.
+// Bar renders the header of a page without a diagram, with the page's links.
 func Bar(f Frame) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -11,7 +11,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "interleave/engine/render/diagram"
 
-// diagramLegend explains the marks of the stage and the timeline. No mark depends on its colour alone.
+// diagramLegend explains the marks of the diagram and the timeline. No mark depends on its colour alone.
 func diagramLegend() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -45,7 +45,7 @@ func diagramLegend() templ.Component {
 	})
 }
 
-// symbolLegend explains the symbols beside steps, events and rules.
+// symbolLegend explains the symbols beside steps, events and properties.
 func symbolLegend() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -17,12 +17,12 @@ const (
 	Datanodes     = "Datanodes"
 )
 
-// MapPin is the link to a lesson on the map of Ozone.
+// MapPin is the link to a walkthrough on the map of Ozone.
 type MapPin struct {
 	NavLink
 	ID     string // of the report, and of the pin's element
 	Part   string // OzoneManagers or Datanodes
-	Number int    // of the lesson
+	Number int    // of the walkthrough
 }
 
 // OzoneMap draws the parts of Ozone, what they ask of each other, and where the bugs happen.

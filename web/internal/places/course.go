@@ -35,7 +35,7 @@ func firstChallenge(s *engine.Scenario, matches func(engine.Posed) bool) (engine
 	return engine.Posed{}, false
 }
 
-// ClosingChallenge returns the challenge to which the last chapter of the lesson about s leads. That is
+// ClosingChallenge returns the challenge to which the last chapter of the walkthrough about s leads. That is
 // [BugChallenge] if it is a task. Otherwise [FirstTask] takes its place, if there is one.
 func ClosingChallenge(p *Places, s *engine.Scenario) (c engine.Posed, ok bool) {
 	c, ok = BugChallenge(s)
@@ -45,8 +45,8 @@ func ClosingChallenge(p *Places, s *engine.Scenario) (c engine.Posed, ok bool) {
 	return c, ok
 }
 
-// LinkAfterWalkthrough returns the link to the lesson that follows the lesson about s. After the last lesson, it leads to
-// the list of all. It is the zero link if s has no lesson, or if the course has no other.
+// LinkAfterWalkthrough returns the link to the next walkthrough after the one about s. After the last walkthrough,
+// it leads to the list of all. It is the zero link if s has no walkthrough, or if the course has no other.
 func LinkAfterWalkthrough(p *Places, s *engine.Scenario) page.NavLink {
 	i := slices.IndexFunc(p.course, func(l walkthrough.CoursePart) bool { return l.First.Scenario == s && !l.IsPrimer })
 	if i < 0 || len(p.course) == 1 {
@@ -70,7 +70,7 @@ func NextBug(p *Places, s *engine.Scenario) string {
 	return ""
 }
 
-// WalkthroughsPath is the route of the list of lessons.
+// WalkthroughsPath is the route of the list of walkthroughs.
 const WalkthroughsPath = "/lessons"
 
 // pinnedParts says in which part of Ozone the bug of a report happens.
@@ -82,10 +82,10 @@ var pinnedParts = map[string]string{
 	"hdds-16810": page.Datanodes,
 }
 
-// Course returns the [walk.Course] of the reports. Callers must not modify it.
+// Course returns the [walkthrough.Course] of the reports. Callers must not modify it.
 func Course(p *Places) []walkthrough.CoursePart { return p.course }
 
-// MapPins returns the lessons of the course that are on the map of Ozone, in their order.
+// MapPins returns the walkthroughs of the course that are on the map of Ozone, in their order.
 func MapPins(p *Places) (pins []page.MapPin) {
 	for _, l := range p.course {
 		sc := l.First.Scenario
@@ -97,8 +97,8 @@ func MapPins(p *Places) (pins []page.MapPin) {
 	return pins
 }
 
-// WalkthroughsLink returns the link from a lesson to the list of all lessons. If the lesson has a pin on the map
-// of Ozone, the link marks that pin.
+// WalkthroughsLink returns the link from a walkthrough to the list of all walkthroughs. If the walkthrough has a pin on
+// the map of Ozone, the link marks that pin.
 func WalkthroughsLink(p *Places, l walkthrough.CoursePart) page.NavLink {
 	if id := l.First.Scenario.ID; pinnedParts[id] != "" && !l.IsPrimer {
 		return page.NavLink{Label: "Map of Ozone and all walkthroughs", Href: p.Path(WalkthroughsPath) + "#" + id}

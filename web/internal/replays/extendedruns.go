@@ -11,10 +11,10 @@ import (
 	"interleave/web/internal/searches"
 )
 
-// maxExtendedRuns is the number of runs whose forecast is kept.
+// maxExtendedRuns is the number of extended runs that the cache keeps.
 const maxExtendedRuns = 256
 
-// extendedRunCache holds the forecasts of recent runs.
+// extendedRunCache holds the most recently used extended runs.
 type extendedRunCache struct {
 	mu      sync.Mutex
 	entries []*extendedRunEntry // the most recently used is last
@@ -27,7 +27,7 @@ type extendedRunEntry struct {
 	extended *analysis.ExtendedRun // guarded by the cache's mutex
 }
 
-// knownExtendedRun returns the forecast of a run, or nil for an opened file. It never searches: the
+// knownExtendedRun returns a run with its tail, or nil for an opened file. It never searches: the
 // result is pending unless searchExtendedRun has finished.
 func (r *Cache) knownExtendedRun(setup engine.Setup, schedule engine.Schedule) *analysis.ExtendedRun {
 	if setup.Scenario().FromFile() {
@@ -36,7 +36,7 @@ func (r *Cache) knownExtendedRun(setup engine.Setup, schedule engine.Schedule) *
 	return r.extendedRuns.extendedRunOf(r.extendedRunEntry(setup, schedule))
 }
 
-// searchExtendedRun returns the searched forecast of a run, or nil for an opened file. It searches in
+// searchExtendedRun returns the extended run after its search, or nil for an opened file. It searches in
 // the cache's queue, and its errors are those of [searches.Do].
 func (r *Cache) searchExtendedRun(
 	ctx context.Context,
@@ -77,7 +77,7 @@ func (r *Cache) extendedRunEntry(setup engine.Setup, schedule engine.Schedule) *
 }
 
 // deriveFromTail looks for a cached run that schedule continues with steps of that run's tail, and derives the
-// forecast of schedule from it. It returns nil if there is no such run.
+// extended run of schedule from it. It returns nil if there is no such run.
 func (c *extendedRunCache) deriveFromTail(setup engine.Setup, schedule engine.Schedule) (entered *analysis.ExtendedRun) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

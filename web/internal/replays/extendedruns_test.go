@@ -26,7 +26,7 @@ func TestExtendedRunIsSearchedOnce(t *testing.T) {
 		t.Fatalf("a cancelled search returns %v, want %v", err, context.Canceled)
 	}
 	if replays.Extended(cache, setup, schedule) != cheap {
-		t.Fatal("a cancelled search has replaced the cached forecast, want it unchanged")
+		t.Fatal("a cancelled search has replaced the cached extended run, want it unchanged")
 	}
 
 	var askers sync.WaitGroup
@@ -37,7 +37,7 @@ func TestExtendedRunIsSearchedOnce(t *testing.T) {
 	askers.Wait()
 	searched := replays.Extended(cache, setup, schedule)
 	if searched.IsPending || searched.Marks.Decided != 5 || cheap.Marks.Decided != -1 {
-		t.Errorf("decided at %d after the search (pending: %v), and at %d in the cheap forecast; want 5, not pending, and -1",
+		t.Errorf("inevitable at %d after the search (pending: %v), and at %d in the cheap extended run; want 5, not pending, and -1",
 			searched.Marks.Decided, searched.IsPending, cheap.Marks.Decided)
 	}
 	for i, f := range results {
@@ -59,7 +59,7 @@ func TestExtendedRunsAreEvicted(t *testing.T) {
 		}
 	}
 	if replays.Extended(cache, setup, schedule[:2]) != used || replays.Extended(cache, setup, schedule[:1]) == oldest {
-		t.Error("the forecast in use is gone, or the oldest one is still there")
+		t.Error("the extended run in use is gone, or the oldest one is still there")
 	}
 }
 
@@ -75,7 +75,7 @@ func TestSteppingIntoTheTailKeepsTheSearch(t *testing.T) {
 		}
 		got = analysis.Analyze(cache.Known(), address.Of(setup.Scenario(), setup, first.Schedule[:own])).Extended
 		if got.IsPending {
-			t.Errorf("with %d steps, the forecast is pending, want the result of the first search", own)
+			t.Errorf("with %d steps, the extended run is pending, want the result of the first search", own)
 		}
 		if got.Own != own {
 			t.Errorf("with %d steps, Own is %d, want %d", own, got.Own, own)

@@ -26,7 +26,7 @@ type summary struct {
 	value any
 }
 
-// Summary returns the result of compute. It caches the result if the subject has a forecast, or if schedule is the
+// Summary returns the result of compute. It caches the result if the subject has an extended run, or if schedule is the
 // recorded run of a file. A recorded run may have 200,000 steps, and each of its pages shows an overview of all
 // steps. The result must depend only on the subject, and callers must not modify it.
 func Summary[T any](r *Cache, about Subject, schedule engine.Schedule, compute func() T) T {

@@ -152,7 +152,7 @@ func searchForQuestion(ctx context.Context, m engine.Machine, question string, o
 	return b.Search(ctx, m, o)
 }
 
-// Limits of a test of a claim. A claim and its counter may each search half a million states.
+// Limits of a test of a claim. A claim and its control run may each search half a million states.
 const (
 	claimTimeout    = 30 * time.Second
 	claimRetryDelay = 10 * time.Minute // after which a claim that took longer is tested again
@@ -213,7 +213,7 @@ func (p *Pool) checkClaim(ctx context.Context, k Key) claims.Row {
 	return row
 }
 
-// searchForClaim is the ledger.Searcher of the server.
+// searchForClaim is the [claims.Searcher] of the server.
 func (p *Pool) searchForClaim(ctx context.Context, setup engine.Setup) (explore.Result, error) {
 	if r, ok := p.confirmed(setup); ok {
 		return r, nil

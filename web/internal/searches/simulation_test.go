@@ -12,7 +12,7 @@ import (
 	"interleave/web/internal/failures"
 )
 
-// TestStoredSimulationIsRepeated stores runs that broke nothing for a model in which they do.
+// TestStoredSimulationIsRepeated stores runs without a violation, for a model in which they have one.
 func TestStoredSimulationIsRepeated(t *testing.T) {
 	s := hdds13086.Scenario()
 	s.ReportVerdicts = strings.Join([]string{

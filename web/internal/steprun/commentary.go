@@ -6,7 +6,7 @@ import (
 	"interleave/engine/verdict"
 )
 
-// Commentary returns the story of r, which must have an account.
+// Commentary returns the story of r, which must have a [Run.Result].
 func (r *Run) Commentary() commentary.Commentary {
 	n := &r.cachedCommentary
 	if n.Result == nil {
@@ -20,8 +20,8 @@ func (r *Run) Commentary() commentary.Commentary {
 	return r.cachedCommentary
 }
 
-// BareCommentary returns the narrative of r without a verdict, so that it starts no search and does not
-// say how the run can end. An opened file has no other narrative.
+// BareCommentary returns the commentary of r without a verdict, so that it starts no search and does not
+// say how the run can end. An opened file has no other commentary.
 func (r *Run) BareCommentary() commentary.Commentary {
 	result := r.result
 	if result == nil {

@@ -6,9 +6,9 @@
 // The comments here and in the parts use these words:
 //
 //   - The tail is the steps that the system takes by itself after the last event of a run.
-//   - A forecast is a run with its tail and the outcome of each step. An account has the forecast and all
+//   - An extended run is a run with its tail and the outcome of each step. A result has the extended run and all
 //     other analysis of one address.
 //   - An outlook says whether the failure can still happen after a step.
 //   - A preset is a run that the report provides. A reader's own run is one that they have built by hand.
-//   - The stage is the diagram of the nodes and their values.
+//   - The diagram shows the nodes and their values.
 package steprun

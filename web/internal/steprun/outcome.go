@@ -14,7 +14,7 @@ func (r *Run) Analysis() *analysis.Run { return r.analysis }
 func (r *Run) Result() *analysis.Result { return r.result }
 
 // OwnExtendedRun returns r with its tail, even if Next follows a counterexample: see [Run.Ahead]. It is nil if r has no
-// account.
+// [Run.Result].
 func (r *Run) OwnExtendedRun() *analysis.ExtendedRun { return r.extended }
 
 // Verdict returns the box of each version. It is nil unless the page offers [WithVerdict].
@@ -48,7 +48,7 @@ func (r *Run) FirstViolationStep() int {
 	return -1
 }
 
-// ViolatesProperty reports whether step n breaks a promised rule that held before. The timeline asks
+// ViolatesProperty reports whether step n violates a required property that held before. The timeline asks
 // that of every step, so it allocates nothing.
 func (r *Run) ViolatesProperty(n int) bool {
 	verdicts := r.trace.Steps[n].Verdicts
@@ -60,7 +60,7 @@ func (r *Run) ViolatesProperty(n int) bool {
 	return false
 }
 
-// Outlook returns whether harm can still happen after the step shown. It returns nil if the step
+// Outlook returns whether a failure can still happen after the step shown. It returns nil if the step
 // has no outlook, for an opened file, and in a challenge.
 func (r *Run) Outlook() *analysis.Outlook {
 	if !r.Offers(WithResult | WithFuture) {

@@ -9,19 +9,19 @@ import (
 	"interleave/web/internal/page"
 )
 
-// A room's cookies are sent only to its own pages, and last longer than the room.
+// A classroom's cookies are sent only to its own pages, and last longer than the classroom.
 const (
 	presenterCookie = "presenter" // the secret
 	followerCookie  = "follower"  // identifies a voter
 	cookieTTL       = 7 * 24 * time.Hour
 )
 
-// cookieCheck is the query parameter in the redirect that sets the presenter's cookie. It makes the room check that
-// the cookie came back. Otherwise a presenter whose browser drops cookies would silently become a follower.
+// cookieCheck is the query parameter in the redirect that sets the presenter's cookie. It makes the classroom check that
+// the cookie came back. Otherwise a presenter whose browser drops cookies would silently become a student.
 const cookieCheck = "check-cookie"
 
-// admitPresenter gives the visitor the secret of a room, and redirects there. A program reads the
-// room's address from the redirect, so only a browser is led through the check of its cookie.
+// admitPresenter gives the visitor the secret of a classroom, and redirects there. A program reads the
+// classroom's address from the redirect, so only a browser is led through the check of its cookie.
 func (h *Handler) admitPresenter(w http.ResponseWriter, r *http.Request, code, secret string) {
 	h.setCookie(w, r, code, presenterCookie, secret)
 	target := h.classroomPath(code)
@@ -31,7 +31,7 @@ func (h *Handler) admitPresenter(w http.ResponseWriter, r *http.Request, code, s
 	http.Redirect(w, r, target, http.StatusSeeOther)
 }
 
-// checkPresenterCookie redirects to a room if the browser has returned the cookie of admitPresenter.
+// checkPresenterCookie redirects to a classroom if the browser has returned the cookie of admitPresenter.
 func (h *Handler) checkPresenterCookie(w http.ResponseWriter, r *http.Request, code string) error {
 	if readCookie(r, presenterCookie) == "" {
 		return httpx.NewError(http.StatusForbidden, "Teaching needs a cookie",
@@ -42,7 +42,7 @@ func (h *Handler) checkPresenterCookie(w http.ResponseWriter, r *http.Request, c
 	return nil
 }
 
-// setCookie sets a cookie that is sent only to the pages of one room.
+// setCookie sets a cookie that is sent only to the pages of one classroom.
 func (h *Handler) setCookie(w http.ResponseWriter, r *http.Request, code, name, value string) {
 	http.SetCookie(w, &http.Cookie{
 		Name: name, Value: value, Path: h.classroomPath(code), MaxAge: int(cookieTTL / time.Second),
@@ -52,7 +52,7 @@ func (h *Handler) setCookie(w http.ResponseWriter, r *http.Request, code, name, 
 
 // readCookie returns the value that setCookie has set, or "".
 func readCookie(r *http.Request, name string) string {
-	const longest = 64 // a room keeps the value in memory, and a client can send any length
+	const longest = 64 // a classroom keeps the value in memory, and a client can send any length
 	c, err := r.Cookie(name)
 	if err != nil || len(c.Value) > longest {
 		return ""

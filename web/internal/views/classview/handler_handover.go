@@ -12,17 +12,17 @@ import (
 	"interleave/web/internal/views/openview"
 )
 
-// handover is the page of somebody who hands a room over, or takes it.
+// handover is the page of somebody who hands a classroom over, or takes it.
 type handover struct {
 	page.Frame
 	Classroom page.NavLink
-	Link      string // full URL that takes the room over; empty on that URL's own page
+	Link      string // full URL that takes the classroom over; empty on that URL's own page
 	QR        string
 	Take      string // where the form goes, and what it sends
 	Key       string
 }
 
-// HandleOffer shows the presenter an address that hands the room over, once.
+// HandleOffer shows the presenter an address that hands the classroom over, once.
 func (h *Handler) HandleOffer(w http.ResponseWriter, r *http.Request, code string, _ store.Classroom) error {
 	key, err := h.Classrooms.Offer(code, readCookie(r, presenterCookie))
 	if err != nil {

@@ -11,7 +11,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "interleave/web/internal/page"
 
-// handoverPage renders the page that gives a room to somebody else, or takes it.
+// handoverPage renders the page that gives a classroom to somebody else, or takes it.
 //
 //go:noinline
 func handoverPage(h handover) templ.Component {

@@ -11,7 +11,7 @@ import (
 	"interleave/web/internal/places"
 )
 
-// firstWalkthrough returns the first primer of the course, or its first lesson about a bug.
+// firstWalkthrough returns the first primer of the course, or its first walkthrough about a bug.
 func (h *Handler) firstWalkthrough(isPrimer bool) (first walkthrough.CoursePart, ok bool) {
 	i := slices.IndexFunc(h.course, func(l walkthrough.CoursePart) bool { return l.IsPrimer == isPrimer })
 	if i < 0 {
@@ -33,7 +33,7 @@ func (h *Handler) editorLink() (link page.NavLink, ok bool) {
 	return page.NavLink{Label: "Start with " + s.Issue, Href: h.Href(places.FirstRun(h.Places, s)) + writeFragment}, true
 }
 
-// classOption is a lesson or a report with which a class can begin.
+// classOption is a walkthrough or a report with which a class can begin.
 type classOption struct{ title, note, link string }
 
 // teachableWalkthroughs returns the course in its order, and then the reports without a walkthrough.

@@ -169,7 +169,7 @@ func TestDemoDrawsOnlyWhatItNeeds(t *testing.T) {
 	usual := markupOf(t, frame{drawing: patched.Render(diagram.Options{Compact: true, Width: demoWidth, OnlyPreset: run.at.Preset})})
 	for _, part := range []string{`class="sign`, `class="quote`} {
 		if !strings.Contains(usual, part) {
-			t.Errorf("a usual compact stage lacks %s, so this test checks nothing", part)
+			t.Errorf("a usual compact diagram lacks %s, so this test checks nothing", part)
 		}
 		if strings.Contains(drawn, part) {
 			t.Errorf("the last frame has %s", part)

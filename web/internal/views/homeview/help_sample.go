@@ -5,7 +5,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// part names and explains a part of the sample stage. help.css numbers the parts in the order in which they are drawn.
+// part names and explains a part of the sample diagram. help.css numbers the parts in the order in which they are drawn.
 type part struct{ name, says string }
 
 var sampleParts = []part{

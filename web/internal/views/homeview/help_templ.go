@@ -15,7 +15,7 @@ import (
 	"interleave/web/internal/page"
 )
 
-// helpPage explains the stage, the keys and the words.
+// helpPage explains the diagram, the keys and the words.
 //
 //go:noinline
 func helpPage(f page.Frame, referenceURL string, glossaries []systems.Group) templ.Component {
@@ -93,7 +93,7 @@ func helpPage(f page.Frame, referenceURL string, glossaries []systems.Group) tem
 	})
 }
 
-// labelledDiagram explains the parts of a stage on a sample.
+// labelledDiagram explains the parts of a diagram on a sample.
 //
 //go:noinline
 func labelledDiagram() templ.Component {

@@ -59,7 +59,7 @@ func (l *lane) caption(step int) string {
 	return told.Caption()
 }
 
-// diagramOfEvent returns the stage of a step, which shows what that step has changed. After its end, the lane rests.
+// diagramOfEvent returns the diagram of a step, which shows what that step has changed. After its end, the lane rests.
 func (l *lane) diagramOfEvent(step int) *diagram.Diagram {
 	if step > l.end {
 		return l.stillDiagram(l.end)
@@ -67,7 +67,7 @@ func (l *lane) diagramOfEvent(step int) *diagram.Diagram {
 	return l.diagram(step, max(0, step-1))
 }
 
-// stillDiagram returns the stage of a step, without arrows or outlines for its event.
+// stillDiagram returns the diagram of a step, without arrows or outlines for its event.
 func (l *lane) stillDiagram(step int) *diagram.Diagram { return l.diagram(step, step) }
 
 func (l *lane) diagram(step, since int) *diagram.Diagram {

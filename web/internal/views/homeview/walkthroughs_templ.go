@@ -14,7 +14,7 @@ import (
 	"interleave/web/internal/places"
 )
 
-// walkthroughsPage lists the course for students and teachers, above the map of Ozone if a lesson is pinned on it.
+// walkthroughsPage lists the course for students and teachers, above the map of Ozone if a walkthrough is pinned on it.
 //
 //go:noinline
 func (h *Handler) walkthroughsPage(f page.Frame) templ.Component {

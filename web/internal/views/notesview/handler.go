@@ -1,5 +1,5 @@
 // Package notesview has the editor in which readers write notes, and packs and exports their drafts.
-// The draft itself is in the reader's browser. Package walkview plays it.
+// The draft itself is in the reader's browser. Package walkthroughview plays it.
 package notesview
 
 import (

@@ -26,7 +26,7 @@ func NoteQuery(at address.Address) string {
 	return eventsParamPattern.ReplaceAllString(at.Query(), "&e=")
 }
 
-// Editor renders the panel beside the stage in which a reader writes notes. It is the same for
+// Editor renders the panel beside the diagram in which a reader writes notes. It is the same for
 // every step, and static/js/teach/draft.js fills it in.
 //
 //go:noinline

@@ -58,7 +58,7 @@ func (h *LinkHandler) ParseLink(r *http.Request, text string) (to LinkTarget, er
 	page, isScenario := strings.CutPrefix(p.Path, "/s/")
 	_, name, _ := strings.Cut(page, "/")
 	switch {
-	case !isScenario: // a short link or a room
+	case !isScenario: // a short link or a classroom
 		to.other = p.Path
 		return to, nil
 	case strings.HasPrefix(name, "walk/"):

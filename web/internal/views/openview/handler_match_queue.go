@@ -28,7 +28,7 @@ type matchTurn struct {
 	queue    *matchQueue
 	since    time.Time          // when this turn began
 	timeLeft time.Duration      // search time that is left for further turns
-	stop     context.CancelFunc // ends the search when the budget is used up
+	stop     context.CancelFunc // ends the search when it reaches its time limit
 }
 
 // awaitSlot waits until fewer than maxSearches visitors read or match logs.
@@ -47,7 +47,7 @@ func (q *matchQueue) awaitTurn(timeLeft time.Duration, stop context.CancelFunc) 
 	return &matchTurn{q, time.Now(), timeLeft, stop}
 }
 
-// yield lets other searches run, if this one has run for 50 ms. It stops this search once its budget is used up.
+// yield lets other searches run, if this one has run for 50 ms. It stops this search once it reaches its time limit.
 func (t *matchTurn) yield() {
 	took := time.Since(t.since)
 	if took < 50*time.Millisecond {

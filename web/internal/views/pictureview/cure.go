@@ -65,8 +65,8 @@ func quoteOf(place scene.Place) string {
 	return place.Marks[0].Label
 }
 
-// drawQuote draws a quote on pale red, in as many lines as it needs in the given room, and returns the y below it.
-// It stands under the middle of the cure, or as near to that as the room allows.
+// drawQuote draws a quote on pale red, in as many lines as it needs in the given width, and returns the y below it.
+// It stands under the middle of the cure, or as near to that as the width allows.
 func (p *pen) drawQuote(x, y, width, middle int, quote string) int {
 	const mostLines = 8
 	letters := style{regular, smallest, red}

@@ -57,7 +57,7 @@ func (p *pen) measure(s style, text string) int {
 	return p.setLine(0, 0, s, p.drawable(firstLetters(text)), false)
 }
 
-// shorten returns a text that fits the room, with an ellipsis if it has to be cut. If another text was cut to the
+// shorten returns a text that fits the width, with an ellipsis if it has to be cut. If another text was cut to the
 // same letters, this one gets a number.
 func (p *pen) shorten(width int, s style, text string) string {
 	whole := p.drawable(text)
@@ -74,7 +74,7 @@ func (p *pen) shorten(width int, s style, text string) string {
 	return short
 }
 
-// cut returns the longest beginning of a text that fits the room together with a suffix.
+// cut returns the longest beginning of a text that fits the width together with a suffix.
 func (p *pen) cut(width int, s style, text, suffix string) string {
 	letters := []rune(firstLetters(text))
 	fitting := sort.Search(len(letters), func(n int) bool { return p.measure(s, string(letters[:n+1])+suffix) > width })
@@ -86,7 +86,7 @@ func (p *pen) drawLine(x, y, width int, s style, text string) int {
 	return p.setLine(x, y+s.size, s, p.shorten(width, s, text), true)
 }
 
-// drawCentred draws one line in the middle of the room that begins at x.
+// drawCentred draws one line in the middle of the width that begins at x.
 func (p *pen) drawCentred(x, y, width int, s style, text string) {
 	text = p.shorten(width, s, text)
 	p.setLine(x+(width-p.measure(s, text))/2, y+s.size, s, text, true)
@@ -118,7 +118,7 @@ func (p *pen) wrap(width, mostLines int, s style, text string) (lines []string) 
 	return lines
 }
 
-// twoLineWidth returns the least room in which a text takes two lines, with no word cut.
+// twoLineWidth returns the least width in which a text takes two lines, with no word cut.
 func (p *pen) twoLineWidth(s style, text string) int {
 	words := strings.Fields(firstLetters(text))
 	least := p.measure(s, text)

@@ -22,7 +22,7 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// failurePicture is the drawing of the step at which a report's run goes wrong. Its stage is nil if
+// failurePicture is the drawing of the step at which a report's run goes wrong. Its diagram is nil if
 // the report has no such run, or if the model fails.
 type failurePicture struct {
 	diagram  templ.Component
@@ -72,7 +72,7 @@ func drawStory(p *places.Places, at address.Address) (line, story templ.Componen
 	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: at.Step, Control: link}.Render(), told.RenderEvents(link)
 }
 
-// withFlaggedPlaces makes a compact stage also show the places that have the failure or its cause. All replicas show
+// withFlaggedPlaces makes a compact diagram also show the places that have the failure or its cause. All replicas show
 // the same places, so that their rows line up.
 func withFlaggedPlaces(drawing scene.Scene) scene.Scene {
 	isShown := map[string]bool{}

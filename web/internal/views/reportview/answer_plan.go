@@ -40,7 +40,7 @@ type replayedEntry struct {
 	safe              engine.Setup    // the setup that unlike names
 	run               address.Address // the preset's run; for a fix, with the patch
 	isRerun           bool            // run adds a fix that the preset's own setup lacks
-	violates          bool            // the run breaks the rule
+	violates          bool            // the run violates the property
 	violatesUnpatched bool            // the same events do so without the patch
 	isCost            bool            // the patch changes the cell at the step
 	real              realRun

@@ -67,7 +67,7 @@ func (j judge) unlistedLimits() []answerPoint {
 	return all
 }
 
-// regressionPoints returns a point for each rule that fails in a declared setup only with the
+// regressionPoints returns a point for each property that fails in a declared setup only with the
 // patch, unless a known limit already says so.
 func (j judge) regressionPoints() []answerPoint {
 	var all []answerPoint

@@ -15,7 +15,7 @@ const latentDefect = "latent defect"
 // onlyLatentDefect is the headline of a case in which all violated properties are about causes.
 var onlyLatentDefect = fix.Sign{Mark: "▲", Tone: fix.Warning, Says: "Only a latent defect was found in this case."}
 
-// isCause reports whether a rule describes a cause, and not a failure.
+// isCause reports whether a property describes a cause, and not a failure.
 func (v checkView) isCause(setup engine.Setup, property string) (is bool) {
 	sc := setup.Scenario()
 	if sc.Ending == nil {

@@ -167,7 +167,7 @@ func TestVersionsOf17458RequireNoTerminationRightly(t *testing.T) {
 		}
 	}
 	if required == 0 {
-		t.Error("no version makes that promise")
+		t.Error("no version requires that property")
 	}
 }
 

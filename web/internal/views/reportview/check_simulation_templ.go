@@ -14,7 +14,7 @@ import (
 	"interleave/engine/sentences"
 )
 
-// simulationTable renders what the random runs of the page's setup have found about each rule.
+// simulationTable renders what the random runs of the page's setup have found about each property.
 //
 //go:noinline
 func (v checkView) simulationTable() templ.Component {

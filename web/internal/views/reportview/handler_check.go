@@ -164,7 +164,7 @@ func (h *CheckHandler) HandleSearchForm(w http.ResponseWriter, r *http.Request) 
 	case "search":
 		taken = h.Pool.Start(searches.FullKey(a.Setup))
 	case "simulate":
-		taken = a.Scenario.FromFile() || h.Pool.Start(searches.SimulationKey(a.Setup)) // a file has no rules
+		taken = a.Scenario.FromFile() || h.Pool.Start(searches.SimulationKey(a.Setup)) // a file has no transition rules
 	case "cancel":
 		h.Pool.Cancel(searches.SimulationKey(a.Setup))
 		h.Pool.Cancel(searches.FullKey(a.Setup))

@@ -140,7 +140,7 @@ var (
 	highlightNotes = regexp.MustCompile(`(^|, )(failure|cause|saved by the patch|just changed|differs in the other run)\b.*`)
 )
 
-// readPlaces returns the places of a rendered stage by "node/place". drawing is its scene.
+// readPlaces returns the places of a rendered diagram by "node/place". drawing is its scene.
 func readPlaces(drawn *element, drawing scene.Scene) map[string]drawnPlace {
 	all := map[string]drawnPlace{}
 	for _, place := range drawn.findAll("place") {

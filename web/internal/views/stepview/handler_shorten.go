@@ -16,14 +16,14 @@ import (
 
 const shortenTimeout = 3 * time.Second
 
-// violation is a step at which a rule is broken.
+// violation is a step at which a property is violated.
 type violation struct {
 	at       address.Address
 	property string
 }
 
-// findViolation returns the step of an address, which must break a rule. property names the rule, and defaults to
-// the one in the step's headline.
+// findViolation returns the step of an address, which must violate the named property. The name defaults to that of
+// the property in the step's headline.
 func (h *Handler) findViolation(a address.Address, property string) (violation, error) {
 	a = h.resolve(a).Shown
 	if !a.Scenario.Origin.HasRules() {
@@ -48,8 +48,9 @@ func (h *Handler) findViolation(a address.Address, property string) (violation, 
 	return violation{a, name}, nil
 }
 
-// HandleShorten redirects to the requested run without the events that are not needed to break its
-// rule, which the parameter "of" may name. If all are needed, it shows a page that says whether another run is shorter.
+// HandleShorten redirects to the requested run without the events that are not needed to violate its
+// property, which the parameter "of" may name. If all are needed, it shows a page that says whether another run is
+// shorter.
 func (h *Handler) HandleShorten(w http.ResponseWriter, r *http.Request) error {
 	query := r.URL.Query()
 	property := query.Get("of")

@@ -117,7 +117,7 @@ func Document(p *Page) templ.Component {
 	})
 }
 
-// View is the part of the page that changes from step to step: the headline, the stage, the panel
+// View is the part of the page that changes from step to step: the headline, the diagram, the panel
 // and the timeline.
 //
 //go:noinline
@@ -433,7 +433,7 @@ func View(p *Page) templ.Component {
 	})
 }
 
-// diagramPane renders the stage, with the notices and the filters that apply to it.
+// diagramPane renders the diagram, with the notices and the filters that apply to it.
 //
 //go:noinline
 func diagramPane(p *Page) templ.Component {
@@ -532,7 +532,7 @@ func diagramPane(p *Page) templ.Component {
 	})
 }
 
-// sidePanel renders the panel that explains the stage: what the kind of page is about, and the tabs.
+// sidePanel renders the panel that explains the diagram: what the kind of page is about, and the tabs.
 //
 //go:noinline
 func sidePanel(p *Page) templ.Component {

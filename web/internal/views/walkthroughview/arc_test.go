@@ -11,7 +11,8 @@ import (
 	"interleave/engine/teach/walkthrough"
 )
 
-// An arc has the experiments of a ticket's lesson. Each row of a grid is a string of marks, and "/" divides the rows.
+// An arc has the experiments of a ticket's walkthrough. Each row of a grid is a string of marks, and "/" divides the
+// rows.
 type arc struct {
 	chapters     int // in the main part
 	finds, fixes string
@@ -63,7 +64,7 @@ func gridMarks(l shownChapter) string {
 	return strings.Join(rows, "/")
 }
 
-// TestArc checks the order of a lesson: the failure, a good run, two experiments, and the failure above the patch.
+// TestArc checks the order of a walkthrough: the failure, a good run, two experiments, and the failure above the patch.
 func TestArc(t *testing.T) {
 	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
 		fails := func(l shownChapter) bool { return l.newDiagram().Scene.HasFlag(scene.Harm) }
@@ -78,7 +79,7 @@ func TestArc(t *testing.T) {
 		for _, l := range chaptersOf(t, s, whole) {
 			switch {
 			case l.index == 0 && !fails(l):
-				t.Error("the lesson does not begin with its failure")
+				t.Error("the walkthrough does not begin with its failure")
 			case l.index == 1 && (fails(l) || !isUnpatched(l.Shown) || l.Shown.At.Step == 0):
 				t.Errorf("%s does not show the unpatched code working", l.Name)
 			case l.Experiment != nil && l.isTurnPending():
@@ -90,7 +91,7 @@ func TestArc(t *testing.T) {
 			}
 		}
 		if want := arcs[s.ID]; whole.Main() != want.chapters || !slices.Equal(grids, []string{want.finds, want.fixes}) {
-			t.Errorf("the lesson has %d chapters and the grids %q, want %v", whole.Main(), grids, want)
+			t.Errorf("the walkthrough has %d chapters and the grids %q, want %v", whole.Main(), grids, want)
 		}
 	})
 }
@@ -118,7 +119,7 @@ func TestArcComparedValues(t *testing.T) {
 	})
 }
 
-// eachPointingWalkthrough checks the lessons with an arc, the primer, and the lessons after the five tickets.
+// eachPointingWalkthrough checks the walkthroughs with an arc, the primer, and the walkthroughs after the five tickets.
 func eachPointingWalkthrough(t *testing.T, check func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough)) {
 	eachArc(t, check)
 	for _, l := range walkthrough.Course(reports) {
@@ -164,7 +165,7 @@ func TestArcOutlinesAtMostTwo(t *testing.T) {
 	})
 }
 
-// TestArcWordsHaveTargets checks that the stage draws all that the text beside it points at.
+// TestArcWordsHaveTargets checks that the diagram draws all that the text beside it points at.
 func TestArcWordsHaveTargets(t *testing.T) {
 	pointer := regexp.MustCompile(`data-names-(\w+)="([^"]*)"`)
 	eachPointingWalkthrough(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {

@@ -10,11 +10,11 @@ import (
 	"interleave/engine/scene"
 )
 
-// isAtRest reports whether a chapter of a lesson shows the end of its steps.
+// isAtRest reports whether a chapter of a walkthrough shows the end of its steps.
 func (l shownChapter) isAtRest() bool { return !l.at.HasStep && !l.isReaderNote() }
 
-// captionsShownStep reports whether the event of the step shown is the caption of the stage. That is so in a reader's
-// note, and while a chapter's steps play, but only if the stage draws the event's node.
+// captionsShownStep reports whether the event of the step shown is the caption of the diagram. That is so in a reader's
+// note, and while a chapter's steps play, but only if the diagram draws the event's node.
 func (l shownChapter) captionsShownStep() bool {
 	if l.isAtRest() || l.Overview {
 		return false

@@ -1,6 +1,6 @@
 // Package walkthroughview serves the pages of a walkthrough: its chapters, a worksheet to print, and a speaker's notes.
 //
-// A chapter is a text above the stage, which is the diagram of the system. Most chapters wait for the reader's
+// A chapter is a text above the diagram of the system. Most chapters wait for the reader's
 // turn, which is one of these:
 //
 //   - A question, with a choice of answers.
@@ -35,7 +35,7 @@ import (
 type View struct {
 	Places   *places.Places
 	Replays  *replays.Cache
-	Course   []walkthrough.CoursePart // the lessons in their order
+	Course   []walkthrough.CoursePart // the walkthroughs in their order
 	OnPanic  func(*engine.Panic)      // is called if the model fails in a part of a page
 	pictures *sync.Map                // caches each chapter's picture, by pictureKey
 }
@@ -82,7 +82,7 @@ func (v View) Chapter(whole *walkthrough.Walkthrough, at address.Chapter, link f
 // watchPrompt is the text that a chapter shows while the reader's choice plays.
 const watchPrompt = "Watch what happens."
 
-// plainNarration returns the text above the stage without markup.
+// plainNarration returns the text above the diagram without markup.
 func (l shownChapter) plainNarration() string {
 	narration := cmp.Or(l.narrationHTML(), l.premiseHTML())
 	return strings.Join(strings.Fields(stripTags(narration)), " ")

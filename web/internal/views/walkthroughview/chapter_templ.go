@@ -68,7 +68,7 @@ func (p Page) Document() templ.Component {
 	})
 }
 
-// Fragment renders the chapter's text, the reader's turn, the stage and the controls.
+// Fragment renders the chapter's text, the reader's turn, the diagram and the controls.
 //
 //go:noinline
 func (p Page) Fragment() templ.Component {
@@ -337,7 +337,7 @@ func (p Page) Fragment() templ.Component {
 	})
 }
 
-// diagramPane renders the stage under the event that led to it.
+// diagramPane renders the diagram under the event that led to it.
 //
 //go:noinline
 func (l shownChapter) diagramPane(st *diagram.Diagram) templ.Component {

@@ -69,7 +69,7 @@ func TestWay(t *testing.T) {
 		"other-fix":            {from: 5, to: 5},
 	} {
 		if got := open(chapter).playbackRange(); got != want {
-			t.Errorf("the way of %s is %+v, want %+v", chapter, got, want)
+			t.Errorf("the playback range of %s is %+v, want %+v", chapter, got, want)
 		}
 	}
 }
@@ -125,7 +125,7 @@ func TestVersionLabel(t *testing.T) {
 		t.Errorf("a rejected fix is called %q, want a label other than %q", got, patchedLabel)
 	}
 	if got := versionLabel(s.Default(), "om1"); got != "" {
-		t.Errorf("the shipped code is called %q, want no label", got)
+		t.Errorf("the unpatched code is called %q, want no label", got)
 	}
 }
 

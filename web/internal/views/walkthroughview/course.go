@@ -27,10 +27,10 @@ func (l shownChapter) courseIndex() int {
 	})
 }
 
-// ozoneMap renders a map of Ozone's components, with a pin for each lesson of the course.
+// ozoneMap renders a map of Ozone's components, with a pin for each walkthrough of the course.
 func (v View) ozoneMap() templ.Component { return page.OzoneMap(places.MapPins(v.Places)) }
 
-// courseLink returns the link to the list of lessons, or to the start page if this is none of them.
+// courseLink returns the link to the list of walkthroughs, or to the start page if this is none of them.
 func (l shownChapter) courseLink() page.NavLink {
 	if i := l.courseIndex(); i >= 0 {
 		return places.WalkthroughsLink(l.Places, l.Course[i])
@@ -38,7 +38,7 @@ func (l shownChapter) courseLink() page.NavLink {
 	return page.NavLink{Label: "All reports", Href: l.Places.Path("/")}
 }
 
-// nextWalkthrough returns the lesson that follows this one, if there is one.
+// nextWalkthrough returns the walkthrough that follows this one, if there is one.
 func (l shownChapter) nextWalkthrough() (next walkthrough.CoursePart, ok bool) {
 	if i := l.courseIndex(); i >= 0 && i+1 < len(l.Course) {
 		return l.Course[i+1], true
@@ -46,7 +46,7 @@ func (l shownChapter) nextWalkthrough() (next walkthrough.CoursePart, ok bool) {
 	return next, false
 }
 
-// offeredPrimer returns the primer that the first chapter of a lesson recommends, or false if there
+// offeredPrimer returns the primer that the first chapter of a walkthrough recommends, or false if there
 // is none.
 func (l shownChapter) offeredPrimer() (primer walkthrough.CoursePart, ok bool) {
 	if l.index > 0 || l.Asks() || l.whole.IsPrimer || l.courseIndex() < 0 {
@@ -66,7 +66,7 @@ func (l shownChapter) practiceURL() string {
 	return l.Places.Href(last.Shown.At.At(0))
 }
 
-// closingChallenge returns the challenge with which the lesson ends. ok is false if there is none,
+// closingChallenge returns the challenge with which the walkthrough ends. ok is false if there is none,
 // as in a primer or in a reader's notes.
 func (l shownChapter) closingChallenge() (c engine.Posed, ok bool) {
 	c, ok = places.ClosingChallenge(l.Places, l.at.Scenario)
@@ -74,7 +74,7 @@ func (l shownChapter) closingChallenge() (c engine.Posed, ok bool) {
 }
 
 // linkAfterLastChapter returns the link of the main button after the last chapter: to the
-// challenge, the next lesson or the step page.
+// challenge, the next walkthrough or the step page.
 func (l shownChapter) linkAfterLastChapter() page.NavLink {
 	if c, ok := l.closingChallenge(); ok {
 		return page.NavLink{Label: challengeLabel(c), Href: l.Places.Href(address.Playing(l.at.Scenario, c))}
@@ -85,7 +85,7 @@ func (l shownChapter) linkAfterLastChapter() page.NavLink {
 	return page.NavLink{Label: "Start your own run", Href: l.practiceURL()}
 }
 
-// challengeLabel returns the words of the link to the challenge with which a lesson ends.
+// challengeLabel returns the words of the link to the challenge with which a walkthrough ends.
 func challengeLabel(c engine.Posed) string {
 	if places.IsTask(c) {
 		return "Try it yourself"

@@ -67,7 +67,7 @@ func (l shownChapter) showsOrderResult() bool {
 type orderVerdict struct{ says, more, tone string }
 
 // orderVerdict returns whether the reader was right, if they have guessed, and then whether the
-// order does harm.
+// order fails.
 func (l shownChapter) orderVerdict() orderVerdict {
 	v := orderVerdict{
 		says: "This order leads to the failure.",
@@ -102,7 +102,7 @@ type eventOrder struct {
 	attrs     templ.Attributes
 }
 
-// offeredOrders returns the harmful and the harmless order, in the sequence that the story gives
+// offeredOrders returns the failing and the harmless order, in the sequence that the story gives
 // them. Their buttons do not reveal which is which.
 func (l shownChapter) offeredOrders() []eventOrder {
 	rival := l.Move.Rival()

@@ -13,7 +13,7 @@ import (
 	"interleave/engine/teach/walkthrough"
 )
 
-// shownState returns the address of the state that the stage shows.
+// shownState returns the address of the state that the diagram shows.
 func (l shownChapter) shownState() address.Address {
 	if l.at.HasStep {
 		return l.shownPart().At.At(l.at.Step)
@@ -81,12 +81,12 @@ func (l shownChapter) continuedToFailure(at address.Address) address.Address {
 	return at
 }
 
-// isOpeningFailure reports whether the chapter shows the failure with which a lesson begins.
+// isOpeningFailure reports whether the chapter shows the failure with which a walkthrough begins.
 func (l shownChapter) isOpeningFailure() bool { return l.index == 0 && l.beginsWithFailure() }
 
 // isGoodRun reports whether the chapter shows how the system normally works, right after the failure with which
-// the lesson opens. Such a chapter has a move but no question, and the next chapter does not continue its run. The
-// lesson has not explained the steps of that run yet.
+// the walkthrough opens. Such a chapter has a move but no question, and the next chapter does not continue its run. The
+// walkthrough has not explained the steps of that run yet.
 func (l shownChapter) isGoodRun() bool {
 	followsOpeningFailure := l.whole.IsExplicit && l.index == 1 && l.beginsWithFailure()
 	if !followsOpeningFailure || l.isFinalChapter() {
@@ -105,7 +105,7 @@ func (l shownChapter) beginsWithFailure() bool {
 	return l.version.Chapters[max(0, l.version.Main()-1)].Summary
 }
 
-// onlyDrawnParts returns the part of a scene that the stage of a lesson's chapter has.
+// onlyDrawnParts returns the part of a scene that a chapter's diagram shows.
 func (l shownChapter) onlyDrawnParts(drawing scene.Scene) scene.Scene {
 	drawing = l.withoutOmittedParts(drawing)
 	if l.showsVersus() {
@@ -139,7 +139,7 @@ func withoutCauseFlags(drawing scene.Scene) scene.Scene {
 		for at, p := range node.Places {
 			for i, item := range p.Items {
 				if item.Flag == scene.Cause && slices.Contains(p.Heads, item.Sub) {
-					node.Places[at].Hint = "" // the stage would draw the hint on this item, and so explain the cause
+					node.Places[at].Hint = "" // the diagram would draw the hint on this item, and so explain the cause
 				}
 				p.Items[i].Flag = item.Flag.If(item.Flag != scene.Cause)
 			}
@@ -168,7 +168,7 @@ func (l shownChapter) actingComponent() string {
 	return ""
 }
 
-// renderDiagram renders the stage with the places that the chapter mentions highlighted, followed by
+// renderDiagram renders the diagram with the places that the chapter mentions highlighted, followed by
 // the mentioned values that have no place. id is the prefix of its element IDs.
 func (l shownChapter) renderDiagram(st *diagram.Diagram, id string) templ.Component {
 	if l.Overview {

@@ -660,7 +660,7 @@ func countedTrial(t *walkthrough.Trial) templ.Component {
 	})
 }
 
-// trialHeadline renders which cell the stage shows, and its event or its result.
+// trialHeadline renders which cell the diagram shows, and its event or its result.
 //
 //go:noinline
 func (l shownChapter) trialHeadline(t *walkthrough.Trial) templ.Component {

@@ -53,7 +53,7 @@ func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
 }
 
 // CanonicalChapter returns the current address of a chapter, with the digest that it came with. It
-// leaves an older link unchanged if the lesson has changed, so that the page can say so.
+// leaves an older link unchanged if the walkthrough has changed, so that the page can say so.
 func (h *Handler) CanonicalChapter(at address.Chapter) (address.Chapter, error) {
 	found, err := h.resolveChapter(at)
 	if err != nil || found.warning != "" {

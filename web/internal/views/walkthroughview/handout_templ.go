@@ -883,7 +883,7 @@ func (l shownChapter) printedDiagram() templ.Component {
 	})
 }
 
-// printedChapter renders a chapter with its stage. An unanswered question ends the sheet, because
+// printedChapter renders a chapter with its diagram. An unanswered question ends the sheet, because
 // the next picture shows the answer.
 //
 //go:noinline

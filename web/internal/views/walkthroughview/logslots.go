@@ -7,7 +7,7 @@ import (
 	"interleave/engine/teach/walkthrough"
 )
 
-// The stage draws a log with a slot for each entry that its setup allows. A chapter shows only fixed runs, so we
+// The diagram draws a log with a slot for each entry that its setup allows. A chapter shows only fixed runs, so we
 // know which slots stay empty, and can leave them out to make room for other values.
 
 // shortenedLogs returns how many slots to draw of each log, by the key of its place. A log that the given parts'

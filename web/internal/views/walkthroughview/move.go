@@ -19,7 +19,7 @@ import (
 // patchedLabel is the label of the patch, and the name of its setup.
 const patchedLabel = "patched"
 
-// versionLabel names the code that a component runs. It is empty for the shipped code.
+// versionLabel names the code that a component runs. It is empty for the unpatched code.
 func versionLabel(setup engine.Setup, component string) string {
 	s := setup.Scenario()
 	unpatched, ok := s.Unpatched()

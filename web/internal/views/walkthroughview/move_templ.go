@@ -489,7 +489,7 @@ func (l shownChapter) moveInstruction() templ.Component {
 	})
 }
 
-// orderResultPanel renders whether the order that has played does harm.
+// orderResultPanel renders whether the order that has played fails.
 //
 //go:noinline
 func (l shownChapter) orderResultPanel() templ.Component {

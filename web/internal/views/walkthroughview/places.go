@@ -14,9 +14,9 @@ import (
 	"interleave/engine/teach/walkthrough"
 )
 
-// A picture says which parts of the stage a group of chapters draws. A place is a labelled area in a node, such as
+// A picture says which parts of the diagram a group of chapters draws. A place is a labelled area in a node, such as
 // its log or its cache. The chapters of a group share one layout, so nothing moves between them. Each leaves blank
-// the places that the lesson has not introduced yet.
+// the places that the walkthrough has not introduced yet.
 type picture struct {
 	places map[string]bool // the IDs of the places to draw; the same place has the same ID on all replicas
 	actors map[string]bool // the nodes on which the reader makes a move; they are drawn even without places
@@ -27,14 +27,14 @@ type picture struct {
 	isCauseKnown bool // an earlier chapter has marked the cause, so a question need not hide it
 }
 
-// A pictureKey names a chapter in the long or the short version of a lesson.
+// A pictureKey names a chapter in the long or the short version of a walkthrough.
 type pictureKey struct {
 	whole   *walkthrough.Walkthrough
 	name    string
 	isShort bool
 }
 
-// picture returns the chapter's picture. It is cached, because computing it draws the scenes of the whole lesson.
+// picture returns the chapter's picture. It is cached, because computing it draws the scenes of the whole walkthrough.
 func (l shownChapter) picture() picture {
 	key := pictureKey{l.whole, l.Name, l.at.Short}
 	find, _ := l.pictures.LoadOrStore(key, sync.OnceValue(func() picture {
@@ -46,7 +46,7 @@ func (l shownChapter) picture() picture {
 	return find.(func() picture)()
 }
 
-// marksCause reports whether the stage marks the cause of the bug in the last state of a chapter.
+// marksCause reports whether the diagram marks the cause of the bug in the last state of a chapter.
 func (l shownChapter) marksCause(c walkthrough.Chapter) bool {
 	at := c.Shown.At
 	st := diagram.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, at.Step)
@@ -125,7 +125,7 @@ func (l shownChapter) sharesSetupWith(c walkthrough.Chapter) bool {
 	return slices.Contains(own, c.First().At.Setup) || slices.Contains(own, c.Shown.At.Setup)
 }
 
-// countServers returns how many nodes the stage draws when a chapter begins, without clients and other nodes
+// countServers returns how many nodes the diagram draws when a chapter begins, without clients and other nodes
 // outside the system.
 func countServers(c walkthrough.Chapter) (count int) {
 	for _, n := range finalScene(c.First()).Nodes {

@@ -19,16 +19,16 @@ import (
 
 var reports = enginetest.ReuseMachines(scenarios.All())
 
-// The tests share lessons and their pictures, as the requests to a server do.
+// The tests share walkthroughs and their pictures, as the requests to a server do.
 var knownWalkthroughs, knownPictures sync.Map
 
-// readWalkthrough is [walk.Read], but plays each lesson only once.
+// readWalkthrough is [walkthrough.Read], but plays each walkthrough only once.
 func readWalkthrough(s *engine.Scenario) (*walkthrough.Walkthrough, error) {
 	read, _ := knownWalkthroughs.LoadOrStore(s, sync.OnceValues(func() (*walkthrough.Walkthrough, error) { return walkthrough.Read(s) }))
 	return read.(func() (*walkthrough.Walkthrough, error))()
 }
 
-// chaptersOf returns the chapters of a walkthrough that have a stage, before and after the reader's turn.
+// chaptersOf returns the chapters of a walkthrough that have a diagram, before and after the reader's turn.
 func chaptersOf(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) (all []shownChapter) {
 	fail := func(f *engine.Panic) { t.Error(f) }
 	view := View{Places: places.New("", []*engine.Scenario{s}, fail), Replays: replays.New(), OnPanic: fail, pictures: &knownPictures}

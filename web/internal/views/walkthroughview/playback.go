@@ -8,8 +8,8 @@ import (
 	"interleave/engine/address"
 )
 
-// A playback is a range of steps that the stage plays while the chapter's text stays the same. The address of a
-// step in the middle of it has Way set.
+// A playback is a range of steps that the diagram plays while the chapter's text stays the same. The address of a
+// step in the middle of it has HasStep set.
 type playback struct {
 	from, to   int  // the steps where it begins and ends; equal if there is nothing to play
 	showsStart bool // playback begins by showing step from, which the reader has not seen
@@ -58,7 +58,7 @@ func (l shownChapter) playbackRange() playback {
 	if step, fresh, back := part.Since(previous); !fresh && !back {
 		return playback{from: step, to: end}
 	}
-	if l.index == 1 && l.beginsWithFailure() && !l.isTurnDone() { // after the opening failure, the lesson starts over from step 0
+	if l.index == 1 && l.beginsWithFailure() && !l.isTurnDone() { // after the opening failure, the walkthrough starts over from step 0
 		return playback{to: end, showsStart: true}
 	}
 	return none

@@ -13,7 +13,7 @@ import (
 )
 
 // renderPointer returns the HTML of a pointer: words in the text that the author has tied to a node, a place or
-// cells of the stage. A pointer is inert until [activatePointers] is applied, because it may stand in the label of
+// cells of the diagram. A pointer is inert until [activatePointers] is applied, because it may stand in the label of
 // a button.
 func (l shownChapter) renderPointer(m walkthrough.Mark) string {
 	text := html.EscapeString(m.Text)

@@ -99,7 +99,7 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 	return p
 }
 
-// diagramLegend returns the legend of the marks on the stage.
+// diagramLegend returns the legend of the marks on the diagram.
 func (p notePage) diagramLegend() templ.Component {
 	if p.chapter.at.Scenario.FromFile() {
 		return diagram.TreeLegend(false)

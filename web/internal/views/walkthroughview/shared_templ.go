@@ -67,7 +67,7 @@ func (p notePage) Document() templ.Component {
 	})
 }
 
-// Fragment renders the note, the model's verdict, the stage and the controls.
+// Fragment renders the note, the model's verdict, the diagram and the controls.
 //
 //go:noinline
 func (p notePage) Fragment() templ.Component {

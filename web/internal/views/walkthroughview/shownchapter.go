@@ -160,7 +160,7 @@ func (l shownChapter) isTurnPending() bool { return l.Waits() && l.at.Answer == 
 // tells their result afterwards.
 func (l shownChapter) isPlayingChoice() bool { return l.Waits() && l.at.Answer != "" && l.at.HasStep }
 
-// narrationHTML returns the text above the stage, as HTML.
+// narrationHTML returns the text above the diagram, as HTML.
 func (l shownChapter) narrationHTML() string {
 	if l.isBetweenResults() {
 		return ""

@@ -12,7 +12,7 @@ import (
 
 // timelines returns the timeline of the chapter's run so far, or the timelines of both orders once the reader has
 // seen one of them. The opening failure and the good run have no timeline, since it would name what later chapters
-// explain. A chapter with two stages has no room for a timeline.
+// explain. A chapter with two diagrams has no room for a timeline.
 func (l shownChapter) timelines() []timeline.Drawing {
 	if l.Overview || l.isOpeningFailure() || l.isGoodRun() || l.showsVersus() {
 		return nil
@@ -37,7 +37,7 @@ func hasEventBy(d timeline.Drawing, step int) bool {
 	return slices.ContainsFunc(d.Tracks[0].Run.Events, func(e timeline.Event) bool { return e.Step <= step })
 }
 
-// timelineOf draws the run of a part up to its step. ok is false if the run has no forecast, or the
+// timelineOf draws the run of a part up to its step. ok is false if the run has no extended run, or the
 // chapter looks at one node alone.
 func (l shownChapter) timelineOf(p walkthrough.Part) (d timeline.Drawing, ok bool) {
 	f := analysis.Analyze(l.Replays.Known(), p.At).Extended
@@ -61,7 +61,7 @@ func (l shownChapter) timelineOf(p walkthrough.Part) (d timeline.Drawing, ok boo
 	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: p.At.Step}, true
 }
 
-// hasNamedWindow reports whether the lesson has spoken of the race window by now.
+// hasNamedWindow reports whether the walkthrough has spoken of the race window by now.
 func (l shownChapter) hasNamedWindow() bool {
 	texts := []string{l.Before.Text, l.shownPart().Text}
 	for _, c := range l.version.Chapters[:l.index] {

@@ -45,8 +45,8 @@ func (l shownChapter) onlyComparedPlaces(drawing scene.Scene) scene.Scene {
 	return pic.cut(drawing)
 }
 
-// versusOptions returns the options for one of the two stages. Its label names the version, so it has no switches.
-// upper is the stage of the chapter's own run.
+// versusOptions returns the options for one of the two diagrams. Its label names the version, so it has no switches.
+// upper is the diagram of the chapter's own run.
 func (l shownChapter) versusOptions(st, upper *diagram.Diagram, id, label string) diagram.Options {
 	o := l.diagramOptions(st, id)
 	o.Label = label

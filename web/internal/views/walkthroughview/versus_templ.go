@@ -15,8 +15,8 @@ import (
 	"interleave/engine/render/diagram"
 )
 
-// versusDiagrams renders the chapter's own stage above that of the other run, each under its label.
-// A div would be morphed into the next chapter's stage, and Chromium would keep its stale container queries.
+// versusDiagrams renders the chapter's own diagram above that of the other run, each under its label.
+// A div would be morphed into the next chapter's diagram, and Chromium would keep its stale container queries.
 func (l shownChapter) versusDiagrams(own *diagram.Diagram, id string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

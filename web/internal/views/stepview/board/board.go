@@ -54,12 +54,12 @@ type runOutcome struct {
 	tone     fix.Tone
 }
 
-// singleDiagram returns the stage of a run that is shown alone.
+// singleDiagram returns the diagram of a run that is shown alone.
 func singleDiagram(drawing, legend templ.Component) Board {
 	return Board{sides: []diagramSide{{drawing: drawing}}, legend: legend}
 }
 
-// diagramCopyAndOptions returns a copy of the stage that the caller may change, and render options
+// diagramCopyAndOptions returns a copy of the diagram that the caller may change, and render options
 // that add the version controls to its nodes.
 func diagramCopyAndOptions(r *steprun.Run) (diagram.Diagram, diagram.Options) {
 	o := diagram.Options{ID: strings.ReplaceAll(r.FormCommandPrefix(), ".", "-")}
@@ -93,7 +93,7 @@ func itemConditionAttributes(r *steprun.Run, item scene.Item) templ.Attributes {
 	return question.ConditionAttributes(question.EqualsCondition(r, item.Cells[0], cell))
 }
 
-// newLegend returns the page's legend. It explains the given symbols, which the stage uses, and also
+// newLegend returns the page's legend. It explains the given symbols, which the diagram uses, and also
 // the colours of the timeline and the labels on the next events.
 func newLegend(runs []*steprun.Run, at steprun.Position, events []Event, drawn diagram.Signs) templ.Component {
 	signs := drawn

@@ -345,7 +345,7 @@ func patchedTag(isPatched bool) templ.Component {
 }
 
 // lastChangeLink renders a link to step n, which last changed a value, or nothing unless n is
-// before the step shown. It submits the page's shared form, since a stage may have thousands, and
+// before the step shown. It submits the page's shared form, since a diagram may have thousands, and
 // each plain link would repeat the address.
 func lastChangeLink(shown, n int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -21,8 +21,8 @@ type Event struct {
 	engine.Choice
 	Number         int    // its place in the list, from 1; 0 for a fault that needs another setting
 	Hint           string // the first thing that it would change
-	Violations     string // "breaks 2 properties"; empty when it breaks none
-	Breaking       string // the titles of the rules that it breaks
+	Violations     string // "violates 2 properties"; empty when it violates none
+	Breaking       string // the titles of the properties that it violates
 	label          analysis.Label
 	Ahead          bool   // it is the next event of the schedule
 	startsTail     bool   // Next takes it once the run has no more steps
@@ -37,7 +37,7 @@ type Event struct {
 	vote           voteChoice
 }
 
-// modelFails is the Breaks of an event in which the model panics.
+// modelFails is the Violations of an event in which the model panics.
 const modelFails = "fails"
 
 // attributes returns the HTML attributes of a control that triggers the event. Its ID is prefix
@@ -105,8 +105,8 @@ func (e Event) ariaLabel() string {
 	return page.JoinNonEmpty(", ", e.Words.Sentence, labelStyles[e.label].text, e.Violations, warning)
 }
 
-// menuNote returns the small text under the event in a menu: its main change and how many rules it
-// would break, joined by " · ". It is "" if there is neither.
+// menuNote returns the small text under the event in a menu: its main change and how many properties it
+// would violate, joined by " · ". It is "" if there is neither.
 func (e Event) menuNote() string { return page.JoinNonEmpty(" · ", e.Hint, e.Violations) }
 
 // comesNextInRun reports whether the event is the next one of the schedule or of its tail.
@@ -166,8 +166,8 @@ func newEvent(r *steprun.Run, number int, c engine.Choice, describe eventDescrib
 	return e
 }
 
-// fillEventEffects tries e after the step shown, and records in e what it would change, which rules
-// it would break, and what becomes of the later steps. Choosing e leads to the given address.
+// fillEventEffects tries e after the step shown, and records in e what it would change, which properties
+// it would violate, and what becomes of the later steps. Choosing e leads to the given address.
 func fillEventEffects(r *steprun.Run, e *Event, to address.Address) {
 	e.startsTail = r.TakesAfterRun(e.Event.Event)
 	e.label = eventFailureLabel(r, e.Event.Event)

@@ -12,7 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import "interleave/web/internal/page"
 
 // DigitKeysView renders a hidden control for each event. The keys 1 to 9 activate them, and the
-// students in a room vote on them.
+// students in a classroom vote on them.
 func DigitKeysView(all []Event) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

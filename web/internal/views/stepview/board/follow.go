@@ -6,7 +6,7 @@ import (
 	"interleave/web/internal/steprun"
 )
 
-// A FollowedName is a name, such as that of a key, by which the reader filters the stage and the
+// A FollowedName is a name, such as that of a key, by which the reader filters the diagram and the
 // tables. The zero value means no filter.
 type FollowedName struct {
 	name, countText string

@@ -18,8 +18,8 @@ import (
 // otherNode lists the events of components without a node.
 var otherNode = scene.Node{Key: "other-events", Title: "Other events", Size: scene.Outside}
 
-// addEventButtons sets o.Head and o.Foot, so that each node of the given stage gets buttons for its next
-// events, and a menu. If some events belong to no node, it adds a node "Other events" to the stage.
+// addEventButtons sets o.Head and o.Foot, so that each node of the given diagram gets buttons for its next
+// events, and a menu. If some events belong to no node, it adds a node "Other events" to the diagram.
 func addEventButtons(r *steprun.Run, next []Event, drawn *diagram.Diagram, o *diagram.Options) {
 	nodes := map[string]*nodeEvents{}
 	hasFirst := r.IsSecond()
@@ -161,7 +161,7 @@ func isReplica(r *steprun.Run, n scene.Node) bool {
 	return n.Size != scene.Outside && r.Trace().ComparesReplicas()
 }
 
-// nodeForEvent returns the key of the stage node that lists e. That is the node of e's component, or otherNode if
+// nodeForEvent returns the key of the diagram node that lists e. That is the node of e's component, or otherNode if
 // the component is not drawn.
 func nodeForEvent(r *steprun.Run, e engine.EventInfo) string {
 	if slices.ContainsFunc(r.Diagram().Scene.Nodes, func(n scene.Node) bool { return n.Key == e.Component }) {
@@ -202,7 +202,7 @@ type nodeEvents struct {
 	kinds    []engine.EventKind
 	plan     slotPlan
 	enabled  []Event
-	bounded  []faults.Injection   // the node's events that a budget of the model forbids
+	bounded  []faults.Injection   // the node's events that a bound of the model forbids
 	sections func() []menuSection // a function, because closed menus are not sent with each step
 
 	slots       []eventSlot
@@ -211,7 +211,7 @@ type nodeEvents struct {
 	menuHasNext bool           // the event that Next takes is only in the menu
 }
 
-// A buttonGrid is the footer of a node whose buttons form a grid. The stage detects its method IsGrid, and then
+// A buttonGrid is the footer of a node whose buttons form a grid. The diagram detects its method IsGrid, and then
 // chooses a layout that suits a grid.
 type buttonGrid struct{ templ.Component }
 

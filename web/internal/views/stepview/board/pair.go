@@ -45,7 +45,7 @@ func (s *Board) SetEvents(events [2]string) {
 	}
 }
 
-// newDiagramSide returns the stage of run i (0 or 1), with its differences from the other run marked,
+// newDiagramSide returns the diagram of run i (0 or 1), with its differences from the other run marked,
 // and controls for its next events.
 func newDiagramSide(rp steprun.Pair, i int, next []Event, parting Parting, filter VariableFilter) diagramSide {
 	runs := []*steprun.Run{rp.A, rp.B}

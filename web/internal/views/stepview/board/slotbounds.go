@@ -30,9 +30,9 @@ func (n *nodeEvents) showBoundedEvents(r *steprun.Run, all []faults.Injection) {
 		own := slices.DeleteFunc(slices.Clone(n.bounded), func(f faults.Injection) bool {
 			return f.Reason != "" || f.Bound.MenuOnly || planned.position(f.Event) < 0
 		})
-		if room := n.mostParts(i); len(own) > room {
+		if maxParts := n.mostParts(i); len(own) > maxParts {
 			slices.SortStableFunc(own, latestFirst)
-			own = own[:room]
+			own = own[:maxParts]
 		}
 		for _, f := range own {
 			n.addPart(i, new(injectedEvent(r, r.Inject(f))))

@@ -273,7 +273,7 @@ func (p slotPart) peer(s *engine.Scenario) string {
 // neededWidth returns the width that the part's text needs, including the mark that precedes the event that Next
 // takes.
 func (p slotPart) neededWidth() textwidth.Em {
-	const sign = 0.3 // less than the mark's width, because TextWidth overestimates
+	const sign = 0.3 // less than the mark's width, because textwidth.Of overestimates
 	return textwidth.Of(p.text) + sign
 }
 

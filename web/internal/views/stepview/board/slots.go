@@ -136,11 +136,11 @@ func (s plannedSlot) hasFault() bool { return slices.ContainsFunc(s.events, step
 
 // perChoice splits s into a slot for each event of its first action, such as "Read from om1" and "Read from om2".
 // An event of another action joins the slot with the same arguments, or else the first. It returns s unsplit if
-// that would take more than room slots or more than one line.
-func (s plannedSlot) perChoice(width int) (apart []plannedSlot) {
+// that would take more than maxSlots slots or more than one line.
+func (s plannedSlot) perChoice(maxSlots int) (apart []plannedSlot) {
 	rest := slices.Clone(s.events)
 	choices := extractEvents(&rest, func(e engine.EventInfo) bool { return e.Action == s.events[0].Action })
-	fits := 1 < len(choices) && len(choices) <= min(width, slotsPerLine)
+	fits := 1 < len(choices) && len(choices) <= min(maxSlots, slotsPerLine)
 	if !fits || s.kind.OneAtATime || s.kind.Splits || s.hasFault() {
 		return []plannedSlot{s}
 	}

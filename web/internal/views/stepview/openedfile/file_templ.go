@@ -131,7 +131,7 @@ func ChangesView(f *File) templ.Component {
 	})
 }
 
-// DrawingView renders the stage of an opened file under the choices of what it shows.
+// DrawingView renders the diagram of an opened file under the choices of what it shows.
 //
 //go:noinline
 func DrawingView(f *File) templ.Component {
@@ -757,7 +757,7 @@ func variableBarView(b variableBar) templ.Component {
 }
 
 // variableTools renders the buttons that pin and hide v. tabIndex is their HTML tabindex: "0" in
-// the list of variables, and "-1" on the stage, so that the Tab key visits them only once.
+// the list of variables, and "-1" on the diagram, so that the Tab key visits them only once.
 func variableTools(v variable, tabIndex string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -40,7 +40,7 @@ func fileVariables(r *steprun.Run) []variable {
 	return all
 }
 
-// variableBar holds the controls that filter the stage of an opened file.
+// variableBar holds the controls that filter the diagram of an opened file.
 type variableBar struct {
 	form      page.AddressForm
 	look      address.Look
@@ -155,7 +155,7 @@ func stepNamesLabel(choices []engine.Option, current string) string {
 	return "Named by " + o.Title
 }
 
-// FilterVariables applies the reader's pins and filters to the variables on the stage of an opened
+// FilterVariables applies the reader's pins and filters to the variables on the diagram of an opened
 // file. It returns a function that renders the buttons "pin" and "hide" for a variable.
 func FilterVariables(r *steprun.Run, drawn *diagram.Diagram) (tools func(scene.Place) templ.Component) {
 	byName := map[string]variable{}

@@ -160,7 +160,7 @@ func AnswerView(q *Query) templ.Component {
 	})
 }
 
-// FormView renders the form for a question. Its script lets a reader pick values on the stage.
+// FormView renders the form for a question. Its script lets a reader pick values on the diagram.
 //
 //go:noinline
 func FormView(q *Query) templ.Component {

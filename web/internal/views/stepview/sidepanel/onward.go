@@ -33,7 +33,7 @@ func waysOnward(r *steprun.Run) []controls.Button {
 const showMeID = "show-me"
 
 // showFailureButton returns the button "Show me", which leads to the failure that an outlook announces. With
-// JavaScript it plays the steps up to there, unless the run is long. It is the zero button if no way is known.
+// JavaScript it plays the steps up to there, unless the run is long. It is the zero button without a counterexample.
 func showFailureButton(r *steprun.Run, o *analysis.Outlook) controls.Button {
 	failure, ok := analysis.VersionResult{Ending: analysis.Ending{Outlook: o}, Of: r.Result()}.FailureAddress()
 	switch {

@@ -13,9 +13,9 @@ import (
 	"interleave/web/internal/steprun"
 )
 
-// propertyList holds the status of each rule in one run.
+// propertyList holds the status of each property in one run.
 type propertyList struct {
-	heading    string // how many are broken
+	heading    string // how many are violated
 	properties []property
 }
 
@@ -57,7 +57,7 @@ func propertiesHeading(r *steprun.Run) string {
 	return sentences.Capitalize(r.Caption()) + ": " + sentences.Uncapitalize(count)
 }
 
-// countEarlierViolations returns how many promised properties a step before the one shown violates.
+// countEarlierViolations returns how many required properties a step before the one shown violates.
 func countEarlierViolations(r *steprun.Run) (count int) {
 	if first := r.FirstViolationStep(); first < 0 || first >= r.Addr().Step {
 		return 0
@@ -70,7 +70,7 @@ func countEarlierViolations(r *steprun.Run) (count int) {
 	return count
 }
 
-// property is an entry of the list of rules: the status of a property at the step shown.
+// property is an entry of a propertyList: the status of one property at the step shown.
 type property struct {
 	Title      string
 	Tone       fix.Tone
@@ -79,7 +79,7 @@ type property struct {
 	When       string // "first violated at step 15"
 	Step       int    // the step that When leads to, or -1
 	link       page.Link
-	Never      string // the URL of a run that breaks this liveness rule; empty if none is known
+	Never      string // the URL of a run that violates this liveness property; empty if none is known
 }
 
 var propertiesByOutcome = map[engine.Outcome]property{
@@ -143,9 +143,9 @@ func newProperty(run *steprun.Run, i int) property {
 	return r
 }
 
-// firstViolationStep returns the first step at which rule i is broken, or -1.
+// firstViolationStep returns the first step at which property i is violated, or -1.
 func firstViolationStep(r *steprun.Run, i int) int {
-	if !r.Addr().Scenario.Origin.CanBranch() { // a trace has one rule, and may be very long
+	if !r.Addr().Scenario.Origin.CanBranch() { // a trace has one property, and may be very long
 		return r.FirstViolationStep()
 	}
 	return slices.IndexFunc(r.Trace().Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })

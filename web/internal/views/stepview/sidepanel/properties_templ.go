@@ -14,7 +14,7 @@ import (
 	"interleave/web/internal/page"
 )
 
-// propertiesTab renders the rules of each run with their status.
+// propertiesTab renders the properties of each run with their status.
 func propertiesTab(lists []propertyList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -581,7 +581,7 @@ func boardRows(b Board, offersHistory bool) templ.Component {
 	})
 }
 
-// violationMark renders ✕ if broken is set.
+// violationMark renders ✕ if violated is set.
 func violationMark(violated bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -14,7 +14,7 @@ import (
 
 // player is what the script needs to play a run.
 type player struct {
-	nextBreak        int   // the next step that breaks a rule; 0: none does
+	nextBreak        int   // the next step that violates a property; 0: none does
 	isAtFirstFailure bool  // a page that is opened at this step offers Replay
 	known            []int // the steps of key events at which Play does not pause; see knownKeyEvents
 }
@@ -96,7 +96,7 @@ func showsFirstFailure(r *steprun.Run) bool {
 	return len(failures) > 0 && failures[0] == r.Addr().Step
 }
 
-// nextBreakingStep returns the next step that breaks a rule, or 0 if none does.
+// nextBreakingStep returns the next step that violates a property, or 0 if none does.
 func nextBreakingStep(r *steprun.Run) int {
 	for _, n := range r.Timeline().Violations {
 		if n > r.Addr().Step && r.Offers(steprun.WithFuture) {

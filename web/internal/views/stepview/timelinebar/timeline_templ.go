@@ -17,7 +17,7 @@ import (
 	"interleave/web/internal/steprun"
 )
 
-// View renders the bar under the stage.
+// View renders the bar under the diagram.
 //
 //go:noinline
 func View(t Timeline) templ.Component {

@@ -9,7 +9,7 @@ import (
 )
 
 // Audit expands a sample of a space's states again, and compares the results with those of the
-// search. It returns a failure if an event or a rule depends on anything but the state, such as a
+// search. It returns a failure if an event or a property depends on anything but the state, such as a
 // counter in a package variable. The verdicts of such a search cannot be trusted.
 //
 // No worker of the space may be running.
@@ -53,7 +53,7 @@ func (s *space[S]) recordForAudit(o observation) {
 	s.observations = append(s.observations, o)
 }
 
-// recheckAuditSample repeats the events and rule checks that the search recorded for the audit. It
+// recheckAuditSample repeats the events and property checks that the search recorded for the audit. It
 // returns a failure for the earliest state in which a result is now different, or nil.
 func (s *space[S]) recheckAuditSample() *Panic {
 	slices.SortStableFunc(s.observations, func(a, b observation) int { return a.state - b.state })
@@ -79,7 +79,7 @@ type auditor[S comparable] struct {
 }
 
 // checkState repeats the given observations, which must all be of one state. It returns a failure
-// if an event or a rule now has another result there, and otherwise nil.
+// if an event or a property now has another result there, and otherwise nil.
 func (a *auditor[S]) checkState(seen []observation) *Panic {
 	n := seen[0].state
 	a.state = *a.space.found.At(n)
@@ -184,7 +184,7 @@ func (s *space[S]) impureEventPanic(n, step int, how string) *Panic {
 // effect.
 type stateWritten struct{}
 
-// stateWritePanic finds the rule, guard or filter that modifies state n, which only effects may
+// stateWritePanic finds the property, guard or filter that modifies state n, which only effects may
 // do, and returns a failure that names it.
 func (s *space[S]) stateWritePanic(n int) *Panic {
 	changes := func(call func(*S)) string {

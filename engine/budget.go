@@ -14,7 +14,7 @@ type Budget struct {
 	MenuOnly bool
 }
 
-// Refusals maps each event of m that one of s.Budgets forbids in a state to that budget. Its keys are indexes of
+// Refusals maps each event of m that one of s.Budgets forbids in a state to that bound. Its keys are indexes of
 // [Machine.Events]. A guard gives only its first reason, so such an event may be impossible for a second reason too.
 func (s *Scenario) Refusals(m Machine, state State) map[int]Budget {
 	guarded, ok := m.(interface {

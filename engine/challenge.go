@@ -18,7 +18,7 @@ type Challenge struct {
 	Setup  string    // text for [Scenario.Setup]
 	Hints  [3]string // each tells more than the one before
 
-	// Property is the rule to break. Solution is a shortest schedule that breaks it, as event codes
+	// Property names the property to violate. Solution is a shortest schedule that violates it, as event codes
 	// joined by dots. If Solution is empty, no schedule does, and saying so solves the task.
 	Property, Solution string
 
@@ -27,12 +27,12 @@ type Challenge struct {
 	// [Scenario.Setup], and Completes is the property that must be met at the end.
 	Events, Completes string
 
-	// Buttons, if set, makes the challenge a task with which the lesson ends. It lists the only events that
+	// Buttons, if set, makes the challenge a task with which the walkthrough ends. It lists the only events that
 	// the reader may choose, as patterns of their codes. Each word is one button. Events that are never
 	// possible together may share a button: "a1 s1/f1 rp3-*" has three buttons, and s1 shares the second with
 	// f1.
 	Buttons string
-	// Start has the first events of the lesson's run, which have already happened when the task begins.
+	// Start has the first events of the walkthrough's run, which have already happened when the task begins.
 	// Solution continues from there.
 	Start string
 	// While lists the values that cells must have when Property is violated: "a/last=4 c/last=9". If it begins
@@ -40,7 +40,7 @@ type Challenge struct {
 	While string
 }
 
-// IsTask reports whether the challenge is one of the two tasks that end a lesson. The first task is to cause
+// IsTask reports whether the challenge is one of the two tasks that end a walkthrough. The first task is to cause
 // the bug, and the second is to try the same with the patch.
 func (c Challenge) IsTask() bool { return c.Buttons != "" }
 
@@ -55,7 +55,7 @@ func (c Challenge) Button(code string) int {
 }
 
 // Mends reports whether the challenge is to make a given schedule harmless by changing the versions
-// of components. Otherwise it is to find a schedule that breaks a rule.
+// of components. Otherwise it is to find a schedule that violates a property.
 func (c Challenge) Mends() bool { return c.Events != "" }
 
 // Posed is a challenge with its setup and events parsed.

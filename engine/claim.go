@@ -19,15 +19,15 @@ const (
 )
 
 // Claim is one checkable statement of a report. The model demonstrates it with a run and a question
-// about the run's last state. Unless its label is [LabelContext], a claim also has a control run,
-// called Counter, after which the same question must get another answer. So a model that always
+// about the run's last state. Unless its label is [LabelContext], a claim also has a control run
+// (Control), after which the same question must get another answer. So a model that always
 // gives the same answer fails the claim.
 type Claim struct {
 	ID    string // "17458-10"
 	Text  string // what the report claims, in the project's own words
 	Label Label
 	Note  string // a remark on the label: "on r2"
-	How   string // how Run shows the claim and how Counter differs, in a sentence or two
+	How   string // how Run shows the claim and how Control differs, in a sentence or two
 	Why   string // why an "always" or "never" in Text needs no search: "by construction: …"
 	// Heading is the title of the section of claims.txt that contains the claim: "Mechanism".
 	Heading string

@@ -15,7 +15,7 @@ import (
 //	## 17458-01 run (on r2)
 //	What the report claims, in a sentence.
 //
-//	How it is shown, and what is otherwise in the counter.
+//	How it is shown, and how the control run differs.
 //
 //	why: a universal word of the claim needs no search
 //
@@ -25,7 +25,7 @@ import (
 //	! preset control-plain at 1
 //
 // Lines with ">" are the commands that lead to a state. Lines with "?" are the questions, and the
-// plain lines after them are the expected answer. Lines with "!" are the counter: another run,
+// plain lines after them are the expected answer. Lines with "!" are the control run,
 // after which the same questions have another answer.
 //
 // The ID of a claim is followed by its label, and by an optional note in parentheses. A context
@@ -107,7 +107,7 @@ func (p *claimParser) parseHeading(heading string) error {
 }
 
 // parseCommand adds the given commands to the current claim: to its run if mark is ">", to its
-// questions if it is "?", and to its counter if it is "!". Another order of marks is an error.
+// questions if it is "?", and to its control run if it is "!". Another order of marks is an error.
 func (p *claimParser) parseCommand(mark, rest string) error {
 	if err := p.endParagraph(); err != nil {
 		return err

@@ -18,7 +18,7 @@
 //
 //   - The report: [Scenario], [System], [Switch], [Option], [NamedSetup], [Preset] and [Ending].
 //   - What a setup has chosen: [Setup.Is] and [Setup.Get].
-//   - Rules: [Always], [Eventually], [AlwaysEventually], [Reachable] and [Because].
+//   - Properties: [Always], [Eventually], [AlwaysEventually], [Reachable] and [Because].
 //   - Log lines and messages: [Recorder].
 //   - A model without that package: [Model], [Action], [Each], [Pairs], [View] and [Compile].
 //   - The commands of stories: [Scenario.Play].

@@ -63,7 +63,7 @@ func (w *worker[S]) meet() {
 }
 
 // PlainMap searches a machine with a map of its states and a slice as the queue,
-// and keeps neither edges nor ways.
+// and keeps neither edges nor paths.
 func PlainMap(m Machine) (states, transitions int) {
 	return m.(interface{ plainMap() (int, int) }).plainMap()
 }

@@ -42,7 +42,7 @@ func (s *space[S]) candidateEvents(state *S, buffer []uint16) []uint16 {
 
 // SameSearch reports whether two machines are known to have the same states, transitions and
 // verdicts, so that the result of one search serves both. They must have the same start, events
-// and rules, and equal values in Model.Parameters.
+// and properties, and equal values in Model.Parameters.
 func SameSearch(a, b Machine) bool {
 	c, ok := a.(interface{ sameSearch(Machine) bool })
 	return ok && c.sameSearch(b)
@@ -64,7 +64,7 @@ func (c *compiled[S]) sameSearch(m Machine) bool {
 		return sameWords && sameKind && sameScope
 	}
 	if x.Parameters == nil {
-		return false // the model does not say what its rules read
+		return false // the model does not say what its functions read
 	}
 	if x.Init != y.Init || x.Before != y.Before {
 		return false

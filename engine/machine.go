@@ -83,7 +83,7 @@ type Model[S comparable] struct {
 	// Filter is optional, and makes a search faster.
 	Filter Filter[S]
 	// Parameters is optional. It must hold everything besides the state that guards, effects and
-	// rules read, so that setups with equal parameters can share a search. See [SameSearch].
+	// properties read, so that setups with equal parameters can share a search. See [SameSearch].
 	Parameters any
 	// Components is used if the scenario leaves [Scenario.Components] empty.
 	Components []Component

@@ -11,7 +11,7 @@ const (
 	OriginGraph               // the states and transitions that a model checker has dumped
 )
 
-// HasRules reports whether scenarios of this origin have rules that judge every state.
+// HasRules reports whether scenarios of this origin have properties that judge every state.
 func (o Origin) HasRules() bool { return o == OriginModel || o == OriginTrace }
 
 // CanBranch reports whether scenarios of this origin know more than one order of events.
@@ -20,7 +20,7 @@ func (o Origin) CanBranch() bool { return o == OriginModel || o == OriginGraph }
 // A Finding holds a model checker's verdict on the counterexample that was opened with a state
 // graph. The counterexample is the scenario's Run, in the first version of the graph.
 type Finding struct {
-	Title  string // the title of the rule, such as the name of an invariant
+	Title  string // the title of the property, such as the name of an invariant
 	Reason string // the checker's verdict, without a full stop
 
 	// Property names the reachability property that is met in the violating state. It is empty if

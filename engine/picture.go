@@ -17,7 +17,7 @@ type Holding struct {
 // Held is the content of a [Holding]'s box in one state.
 type Held struct {
 	Who, What string
-	Wrong     bool // the box's rule is broken at its component
+	Wrong     bool // the box's property is violated at its component
 }
 
 // Pictured returns the boxes of [Scenario.Picture], a small sketch of what each component has,

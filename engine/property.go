@@ -10,15 +10,15 @@ const (
 	KindReachable  Kind = "reachable"  // in some reachable state; it shows that a fix still lets work succeed
 )
 
-// Property is a rule that a model must satisfy. Fails returns the zero Reason in a state where it
+// Property is a condition that a model must satisfy. Fails returns the zero Reason in a state where it
 // holds. Otherwise it returns what is wrong, with the component and the values.
 type Property[S comparable] struct {
 	Name  string // key, "agreement"
 	Title string // a sentence, "Replicas agree on every entry"
 	Kind  Kind
 	Fails func(*S) Reason
-	// Unpromised means that the system does not promise the property in this setup. It is still
-	// checked, but a failure is no defect.
+	// Unpromised marks an optional property: the system does not require it in this setup. It is still
+	// checked, but a violation is no defect.
 	Unpromised bool
 	// Again means that an eventually-property must hold again and again, not just once.
 	Again bool
@@ -59,7 +59,7 @@ type Outcome string
 // Broken. A reachable-property is NotReached until a step meets it.
 const (
 	Holds      Outcome = "holds"
-	Broken     Outcome = "broken"
+	Broken     Outcome = "broken" // the property is violated
 	Reached    Outcome = "reached"
 	NotReached Outcome = "not-reached"
 	Unknown    Outcome = "unknown"
@@ -80,7 +80,7 @@ type Verdict struct {
 	Inapplicable string // why it cannot fail in this setup; Title then says so too
 }
 
-// Defect reports whether the property is broken although the system promises it in this setup.
+// Defect reports whether the property is violated although it is required in this setup.
 func (v Verdict) Defect() bool { return v.Outcome == Broken && !v.Optional }
 
 func (p Property[S]) evaluate(s *S, names Names) Verdict {

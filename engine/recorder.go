@@ -41,8 +41,8 @@ type Message struct {
 	Text string `json:"text" says:"what it is"`
 }
 
-// Tallies holds counters that are shown but are not part of the state, so no guard or property can
-// read them. Each key is that of the cell that shows the counter.
+// Tallies holds the tallies of a run. A tally is a counter that is shown but is not part of the state, so no guard
+// or property can read it. Its key is the key of the cell that shows it.
 type Tallies map[string]int
 
 // Effects holds what a step does besides changing the state.

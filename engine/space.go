@@ -76,7 +76,7 @@ type Totals struct {
 	Properties  []Count // one for each property; valid until the worker's next call
 }
 
-// Count counts the states that break an always-property, or that meet a reachable-property.
+// Count counts the states that violate an always-property, or that meet a reachable-property.
 // Eventually-properties are never counted.
 type Count struct {
 	States int

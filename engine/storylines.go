@@ -34,14 +34,14 @@ func (t Trace) stepLines(n int) []string {
 	}
 	for _, r := range t.Turned(n) {
 		if r.Optional {
-			r.Sign = "✕" // stories treat promised and unpromised rules alike
+			r.Sign = "✕" // stories treat required and optional properties alike
 		}
 		lines = append(lines, "   "+r.String())
 	}
 	return lines
 }
 
-// Turned describes a rule whose result a step has changed.
+// Turned describes a property whose result a step has changed.
 type Turned struct {
 	Sign     string // "✕": violated; "○": violated, not required; "✓": holds again or is reached; "·": reached, not required
 	Property string
@@ -51,8 +51,8 @@ type Turned struct {
 
 func (t Turned) String() string { return t.Sign + " " + t.Property + t.Says }
 
-// Turned returns the rules whose result step n changes: a rule is now broken, or holds again, or is
-// a [Reachable] rule that no earlier step has met. For step 0 it returns those that are broken from
+// Turned returns the properties whose result step n changes: a property is now violated, or holds again, or is
+// a [Reachable] property that no earlier step has met. For step 0 it returns those that are violated from
 // the start.
 func (t Trace) Turned(n int) []Turned {
 	var all []Turned
@@ -109,7 +109,7 @@ func (s *Scenario) Details(t Trace, n int) []string {
 
 // linesComparingRuns compares t with the trace before, which is the same schedule in another setup.
 // It returns lines on the first difference, on the later steps that differ, and on the properties
-// that are broken in either run.
+// that are violated in either run.
 func (t Trace) linesComparingRuns(before Trace) []string {
 	first := t.findWhereRunsDiverge(before)
 	switch {
@@ -124,7 +124,7 @@ func (t Trace) linesComparingRuns(before Trace) []string {
 }
 
 // laterDifferenceLines returns the story lines of each step from n on that is blocked or changes a
-// rule's result, unless it does the same in the trace before, the same schedule in another setup.
+// property's result, unless it does the same in the trace before, the same schedule in another setup.
 // The lines of finalVerdictLines follow.
 func (t Trace) laterDifferenceLines(n int, before Trace) []string {
 	var lines []string
@@ -169,7 +169,7 @@ func valueOrAbsent(value string) string {
 }
 
 // finalVerdictLines returns a line with t's last verdict, such as "agreement holds", for each
-// property of t that is broken at the last step of t or of the trace before, the same schedule in
+// property of t that is violated at the last step of t or of the trace before, the same schedule in
 // another setup.
 func (t Trace) finalVerdictLines(before Trace) []string {
 	was := map[string]Outcome{}

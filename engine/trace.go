@@ -20,7 +20,7 @@ type Step struct {
 // Happened reports whether the step's event took place.
 func (s Step) Happened() bool { return s.Reason == "" }
 
-// HasDefect reports whether a promised rule is broken at the step.
+// HasDefect reports whether a required property is violated at the step.
 func (s Step) HasDefect() bool {
 	for i := range s.Verdicts {
 		if s.Verdicts[i].Defect() {
@@ -215,8 +215,8 @@ func (t Trace) Words(n int) Words {
 	return t.Machine.Words(t.Steps[n-1].State, t.Steps[n].Event)
 }
 
-// Breaks returns the properties that are broken at step n and were not at step n-1. For step 0 it
-// returns all broken ones.
+// Breaks returns the properties that are violated at step n and were not at step n-1. For step 0 it
+// returns all violated properties.
 func (t Trace) Breaks(n int) []Verdict {
 	var violations []Verdict
 	for i, v := range t.Steps[n].Verdicts {
@@ -227,7 +227,7 @@ func (t Trace) Breaks(n int) []Verdict {
 	return violations
 }
 
-// Broken returns the properties that are broken at step n.
+// Broken returns the properties that are violated at step n.
 func (t Trace) Broken(n int) []Verdict {
 	var violated []Verdict
 	for _, v := range t.Steps[n].Verdicts {

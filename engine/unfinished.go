@@ -34,7 +34,7 @@ func (s *Scenario) findDraftDefaults() (all []string) {
 }
 
 // StalePresets returns a message for each preset that no longer fits the model: one of its events
-// cannot happen, or it is the preset "report" and does not break its Headline rule. The preset "patched"
+// cannot happen, or it is the preset "report" and does not violate its Headline property. The preset "patched"
 // may have events that only the patch refuses. A panic of the model is passed on.
 func (s *Scenario) StalePresets() []string {
 	var stale []string

@@ -32,7 +32,7 @@ const (
 	MaxLength = 12000 // characters, path and query
 )
 
-// Address is a setup, a schedule and the step that is shown.
+// An Address is the parsed form of a link to a run. It has a setup, a schedule and the step that is shown.
 type Address struct {
 	Scenario *engine.Scenario
 	Preset   string // the preset that the setup and the schedule start from, or ""

@@ -31,7 +31,7 @@ func TestChapter(t *testing.T) {
 			t.Errorf("ParseChapter(%s) = %s, want %s", c.link, got, c.want)
 		}
 		if want := strings.Contains(c.want, "/walk/"); got.IsSet() != want {
-			t.Errorf("ParseChapter(%s).Is() = %v, want %v", c.link, got.IsSet(), want)
+			t.Errorf("ParseChapter(%s).IsSet() = %v, want %v", c.link, got.IsSet(), want)
 		}
 	}
 	for link, says := range map[string]string{

@@ -86,7 +86,7 @@ func (p Pasted) Reads(all []*engine.Scenario) bool {
 	return err == nil && a.Unknown == nil && a.Lost == ""
 }
 
-// shortestCode is the length of the shortest code, of a short link or a room.
+// shortestCode is the length of the shortest code, of a short link or a classroom.
 const shortestCode = 7
 
 // statePages are the pages about a scenario or a state, beside walkthroughs and challenges.
@@ -264,7 +264,7 @@ func decodeAmpersands(text string) string {
 }
 
 // findPageInPath finds the page in a path. It takes the last /s/ that a known scenario follows, or
-// else the last /s/, an issue in Jira, a short link or a room.
+// else the last /s/, an issue in Jira, a short link or a classroom.
 func findPageInPath(all []*engine.Scenario, path string) (p Pasted, ok bool) {
 	path, err := url.PathUnescape(path)
 	if err != nil {
@@ -306,7 +306,7 @@ func findPageInPath(all []*engine.Scenario, path string) (p Pasted, ok bool) {
 	return Pasted{Path: last}, last != ""
 }
 
-// Code returns the code of a short link or a room with which a text begins, in lower case. It ends
+// Code returns the code of a short link or a classroom with which a text begins, in lower case. It ends
 // before the first character that no code has.
 func Code(text string) string {
 	if end := strings.IndexFunc(text, func(r rune) bool { return !isAlphanumeric(r) }); end >= 0 {

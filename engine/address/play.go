@@ -72,7 +72,7 @@ func (a *Address) beginChallenge(values map[string]string) error {
 	return nil
 }
 
-// checkEventsHaveButtons returns an error if the task of a lesson has no button for one of the
+// checkEventsHaveButtons returns an error if the task of a walkthrough has no button for one of the
 // events.
 func (a *Address) checkEventsHaveButtons(events engine.Schedule) error {
 	c, _ := a.Plays()

@@ -128,7 +128,7 @@ func TestStoppingEarlyDoesNotFixLiveness(t *testing.T) {
 	run := analysis.Replay(at)
 	prefix := events[:len(events)-3]
 	if !violatesLiveness(run) || violatesLiveness(analysis.Replay(address.Of(s, setup, prefix))) {
-		t.Fatal("the whole run must break a liveness rule, and its prefix must not")
+		t.Fatal("the whole run must violate a liveness property, and its prefix must not")
 	}
 	if !violatesLiveness(run.Variant(setup, prefix)) {
 		t.Error("the prefix, as a variant, looks like a fix")

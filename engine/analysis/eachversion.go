@@ -92,8 +92,8 @@ func (a *Result) isUnpatchedProven() bool {
 	return o != nil && o.proof != nil && o.proof.isSetupSafe
 }
 
-// newVersionResults returns a guide with a box for each setup, but no answers yet. isOpen means that a pending search may
-// still change whether the boxes give endings or outlooks.
+// newVersionResults returns a [VersionResults] with a box for each setup, but no answers yet. isOpen means that a
+// pending search may still change whether the boxes give endings or outlooks.
 func (a *Result) newVersionResults(setups []engine.Setup, givesEndings bool) (g *VersionResults, isOpen bool) {
 	g = &VersionResults{of: a, GivesEndings: givesEndings}
 	consider := func(of *Result) *Result {

@@ -10,7 +10,7 @@ import (
 	"interleave/engine/verdict"
 )
 
-// checkVersions checks that both boxes answer one question, and that Next begins the announced way.
+// checkVersions checks that both boxes answer one question, and that Next begins the announced counterexample.
 func checkVersions(t *testing.T, a *analysis.Result, counts map[any]int) {
 	t.Helper()
 	g := verdict.Of(a)
@@ -69,7 +69,7 @@ func checkOneDecidingStep(t *testing.T, f *analysis.ExtendedRun, counts map[any]
 	}
 	counts["flag"]++
 	if flagged != f.Why(f.PropertyAt(f.Marks.Failure)).Deciding {
-		t.Errorf("%v: the flag is at step %d, which does not decide the first harm", f.Schedule, flagged)
+		t.Errorf("%v: the flag is at step %d, which does not make the first failure inevitable", f.Schedule, flagged)
 	}
 }
 
@@ -123,7 +123,7 @@ func TestQuestionOfTheBoxesAndCounterexampleOfNext(t *testing.T) {
 func TestNextFollowsTheTailUntilTheSearchEnds(t *testing.T) {
 	g := verdict.Of(analysis.Analyze(analysis.Replaying(), result(t, beforeEviction).At))
 	if g.Counterexample != nil || !g.Versions[0].IsPending || !g.Versions[1].IsPending {
-		t.Errorf("without a search the guide is %+v", g)
+		t.Errorf("without a search the version results are %+v", g)
 	}
 }
 
@@ -174,7 +174,8 @@ func TestFlagDecidesTheFailureThatIsExplained(t *testing.T) {
 	} {
 		f := result(t, link).Extended
 		if got := flagOf(f, analysis.FlagDecided).Step; got != want || f.Marks.Decided != 0 {
-			t.Errorf("%s has the flag at step %d, want %d; some harm is certain from step %d", link, got, want, f.Marks.Decided)
+			t.Errorf("%s has the flag at step %d, want %d; a failure is inevitable from step %d",
+				link, got, want, f.Marks.Decided)
 		}
 	}
 }
@@ -234,7 +235,7 @@ func TestLinesOfWhy(t *testing.T) {
 		for _, line := range verdict.Of(result(t, link)).Explain("").Lines {
 			topics = append(topics, line.Topic)
 			if text := line.Lead + line.Text; strings.Count(text, " rule") != strings.Count(text, " rule “") {
-				t.Errorf("%s does not name its rule: %s", link, text)
+				t.Errorf("%s does not name its property: %s", link, text)
 			}
 		}
 		if !slices.Equal(topics, []analysis.Topic{analysis.OfCause, analysis.OfFailure, analysis.OfPatch}) {

@@ -8,7 +8,7 @@ import (
 	"interleave/engine/compare"
 )
 
-// A model may require a property only once some node has the patch. In HDDS-17579, only the patch promises that
+// A model may require a property only once some node has the patch. In HDDS-17579, only the patch requires that
 // a ready leader has flushed. If om1 is patched and om2 is not, om2 may violate that property as it always could.
 // That is no latent defect, because it would blame om1's patch for it.
 
@@ -61,7 +61,7 @@ func (f *ExtendedRun) exempt(exemptions []exemption) {
 	f.judgeSteps()
 }
 
-// withExemptions returns a copy of a trace in which the exempted violations are marked Unpromised. It ignores
+// withExemptions returns a copy of a trace in which the exempted violations are marked Optional. It ignores
 // exemptions for steps after the end of the trace.
 func withExemptions(t engine.Trace, exemptions []exemption) engine.Trace {
 	t.Steps = slices.Clone(t.Steps)

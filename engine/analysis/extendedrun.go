@@ -53,7 +53,7 @@ type ExtendedRun struct {
 	Schedule engine.Schedule // the events of Trace
 	Own      int             // the number of the run's own steps, before the tail
 	Stop     Stop            // why the tail ends
-	End      Outcome         // while IsPending, Open may still turn into Harm or Healed
+	End      Outcome         // while IsPending, Open may still turn into Failed or Healed
 	Marks    Landmarks
 	// IsPending is true if [ExtendedRun.Search] has something to add.
 	IsPending bool
@@ -66,7 +66,7 @@ type ExtendedRun struct {
 	actsLine  string // see ActsLine
 	undone    string // see findUndoneWork
 	awaited   wait   // see findAwaited
-	// exemptions has the violations that pages do not count: see promise.go.
+	// exemptions has the violations that pages do not count: see exemption.go.
 	exemptions []exemption
 	// actingVersion names the version that takes effect at Marks.Acts: "the patch", or a title in quotes.
 	actingVersion string
@@ -220,14 +220,14 @@ func (f *ExtendedRun) causesFailure(step int) bool {
 	return does
 }
 
-// judgeSteps sets the outcome of each step, and Marks.Harm, Healed and Dormant, without a search.
+// judgeSteps sets the outcome of each step, and Marks.Failure, Healed and Dormant, without a search.
 // It also notes the steps from which the rest of the trace is a fair order without a failure.
 func (f *ExtendedRun) judgeSteps() {
 	f.steps = make([]stepState, len(f.Trace.Steps))
 	now := stepState{outcome: Well, failure: -1}
 	for n := range f.steps {
 		hasCause, hasFailure, causesFailure := f.violatedKindsAt(n)
-		hasFailed := now.failure >= 0 // from then on, each step is either Harm or Healed
+		hasFailed := now.failure >= 0 // from then on, each step is either Failed or Healed
 		switch {
 		case causesFailure && now.outcome != Failed:
 			now.outcome = Failed
@@ -283,7 +283,7 @@ func (f *ExtendedRun) fateFromNextStep(step int) fate {
 	return unknown
 }
 
-// setEndOutcome sets f.End. Harm that occurs only in the tail gives [Open], because the tail is
+// setEndOutcome sets f.End. A failure that occurs only in the tail gives [Open], because the tail is
 // just one of the possible orders.
 func (f *ExtendedRun) setEndOutcome() {
 	own := f.steps[f.Own]

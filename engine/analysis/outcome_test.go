@@ -158,7 +158,7 @@ func TestEndingsOfTheReports(t *testing.T) {
 		}
 		marks := [3]int{unpatched.Marks.Decided, unpatched.Marks.Failure, patched.Marks.Acts}
 		if want := [3]int{c.decided, c.failure, c.acts}; marks != want {
-			t.Errorf("%s is decided, does harm and is patched at %v, want %v", c.id, marks, want)
+			t.Errorf("%s is bound to fail, fails and is patched at %v, want %v", c.id, marks, want)
 		}
 		why := unpatched.Why(unpatched.PropertyAt(0))
 		for field, text := range map[string]string{"Cause": why.Cause, "Held": why.Held, "Harm": why.Failure, "Patch": why.Patch} {
@@ -167,7 +167,7 @@ func TestEndingsOfTheReports(t *testing.T) {
 			}
 		}
 		if why.FailureStep != c.failure {
-			t.Errorf("%s: Why.HarmStep = %d, want %d", c.id, why.FailureStep, c.failure)
+			t.Errorf("%s: Why.FailureStep = %d, want %d", c.id, why.FailureStep, c.failure)
 		}
 		from := unpatched.Escape.From
 		if why.Deciding != from+1 {

@@ -19,7 +19,7 @@ const (
 	maxKnownRuns     = 4       // known runs that are tried before the random ones
 )
 
-// OutlookQuery identifies the search that an [Outlook] needs. It is comparable, and equal lookouts have
+// OutlookQuery identifies the search that an [Outlook] needs. It is comparable, and equal queries have
 // equal results.
 type OutlookQuery struct {
 	setup             engine.Setup
@@ -32,7 +32,7 @@ type OutlookQuery struct {
 	isLarger     bool // run the final, larger search even if the version is not the unpatched one
 }
 
-// OutlookResult is the result of a [OutlookQuery].
+// OutlookResult is the result of an [OutlookQuery].
 type OutlookResult struct {
 	path        counterexample
 	isSafe      bool

@@ -52,7 +52,7 @@ func Analyze(source Source, at address.Address) *Result {
 	return a
 }
 
-// getOrCreate returns the cached account for the given address, or creates one without starting a
+// getOrCreate returns the cached result for the given address, or creates one without starting a
 // search.
 func (c *resultCache) getOrCreate(at address.Address) *Result {
 	for _, a := range c.results {

@@ -70,7 +70,7 @@ func checkEnding(t *testing.T, a *analysis.Result, counts map[any]int) {
 	unpatched := analysis.Extend(nil, a.UnderRole(engine.SetupUnpatched).At.Setup, a.At.Schedule)
 	sameState := func(x, y engine.Step) bool { return x.State == y.State }
 	if slices.EqualFunc(unpatched.Trace.Steps, a.Extended.Trace.Steps, sameState) && unpatched.End == analysis.Well {
-		t.Errorf("%s ends %s, but does the same as shipped", a.At, e)
+		t.Errorf("%s ends %s, but does the same as the unpatched version", a.At, e)
 	}
 }
 
@@ -98,7 +98,7 @@ func checkExplanation(t *testing.T, e analysis.Explanation, counts map[any]int) 
 	f := e.Of.Extended
 	violates := func(v engine.Verdict) bool { return v.Property == e.Property }
 	if step := max(e.FailureStep, e.Deciding); !slices.ContainsFunc(f.Trace.Breaks(step), violates) {
-		t.Errorf("step %d of %s does not break %s", step, e.Of.At, e.Property)
+		t.Errorf("step %d of %s does not violate %s", step, e.Of.At, e.Property)
 	}
 	if to, ok := e.Of.EscapeLink(); ok {
 		counts["escape"]++
@@ -183,7 +183,7 @@ func TestDecisionKeepsToItsProperty(t *testing.T) {
 func TestDefectDecidesNothing(t *testing.T) {
 	e := result(t, "hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.a2").Explain("")
 	if e.FailureStep >= 0 || e.Lines[1].Step != e.Deciding || strings.Contains(e.Lines[1].Lead+e.Lines[1].Text, "decide") {
-		t.Errorf("HarmStep = %d, Lines = %+v, want no failure, and a second line at step %d that does not say \"decide\"",
+		t.Errorf("FailureStep = %d, Lines = %+v, want no failure, and a second line at step %d that does not say \"decide\"",
 			e.FailureStep, e.Lines, e.Deciding)
 	}
 }
@@ -243,6 +243,6 @@ func TestWhyOfASecondProperty(t *testing.T) {
 		t.Errorf("the run a1 has Held = %q, want it to contain %q", e.Held, want)
 	}
 	if want := "does b"; !strings.Contains(e.Failure, want) {
-		t.Errorf("the run a1 has Harm = %q, want it to contain %q", e.Failure, want)
+		t.Errorf("the run a1 has Failure = %q, want it to contain %q", e.Failure, want)
 	}
 }

@@ -2,8 +2,8 @@ package compare
 
 import "interleave/engine"
 
-// FirstViolation returns the first step of a run at which a promised property is violated, or -1. An empty name stands for
-// any property. A liveness property counts as violated only in a trace from [engine.Trace.Ended].
+// FirstViolation returns the first step of a run at which a required property is violated, or -1. An empty name
+// stands for any property. A liveness property counts as violated only in a trace from [engine.Trace.Ended].
 func FirstViolation(t engine.Trace, property string) int {
 	for n := range t.Steps {
 		for _, v := range t.Steps[n].Verdicts {

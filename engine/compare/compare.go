@@ -34,7 +34,7 @@ type Difference struct {
 }
 
 // First returns the first step at which the runs differ, either in whether its event happens or in
-// a cell. It returns false if the steps that both have are alike. Explanations and counters do not
+// a cell. It returns false if the steps that both have are alike. Explanations and tallies do not
 // count. Of several cells it prefers one that was asked for, and then a pinned one.
 func (p Pair) First(asked ...string) (d Difference, ok bool) {
 	for n := p.Same; n < min(len(p.A.Steps), len(p.B.Steps)); n++ {
@@ -96,7 +96,7 @@ func Cells(a, b engine.View) []string {
 
 // mainDifferingCellKey returns the key of the most important cell in which two views differ, or "".
 // It prefers a cell in asked, and then a pinned one. It skips other cells that are derived or
-// counters.
+// tallies.
 func mainDifferingCellKey(a, b engine.View, asked []string) string {
 	first := ""
 	pinned := ""

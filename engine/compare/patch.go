@@ -44,7 +44,7 @@ func Counterpart(of engine.Setup) Alternative {
 	return Alternative{}
 }
 
-// Baseline returns a setup with the shipped versions, or the default setup if it has those already.
+// Baseline returns a setup with the unpatched versions, or the default setup if it has those already.
 func Baseline(of engine.Setup) Alternative {
 	if setup, ok := WithRole(of, engine.SetupUnpatched); ok && setup != of {
 		return Alternative{setup, Unpatched, "Unpatched"}

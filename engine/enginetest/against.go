@@ -41,7 +41,7 @@ type Comparison struct {
 const minActionUses = 10
 
 // Against replays random runs on a model and on its reference. After each event both must
-// offer the same events, show the same values and break the same rules. Every second run
+// offer the same events, show the same values and violate the same properties. Every second run
 // begins like a preset.
 func Against(t *testing.T, s *engine.Scenario, c Comparison) {
 	t.Helper()

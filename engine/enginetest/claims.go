@@ -29,7 +29,7 @@ func Claims(t *testing.T, s *engine.Scenario, file string) {
 	}
 }
 
-// Claim checks that a claim gets the answer that it expects, and that its counter gets another one.
+// Claim checks that a claim gets the answer that it expects, and that its control run gets another one.
 func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search claims.Searcher) {
 	t.Helper()
 	r := executeClaim(t, s, c, search)
@@ -40,7 +40,7 @@ func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search claims.Searc
 	case !r.Met:
 		t.Errorf("%s\nexpected %s\ngot      %s\nif that is right, run go test -update in the scenario's folder", c.Text, c.Expected, r.Seen.Got)
 	case !r.Differs():
-		t.Errorf("%s\nthe counter, %s, comes out as the claim does: %s", c.Text, c.Control, r.Control.Got)
+		t.Errorf("%s\nthe control run, %s, comes out as the claim does: %s", c.Text, c.Control, r.Control.Got)
 	}
 }
 

@@ -283,7 +283,7 @@ func lintPreset(t *testing.T, s *engine.Scenario, p engine.Preset) {
 	}
 }
 
-// lintViolationCells checks that each broken rule names cells that exist in that state.
+// lintViolationCells checks that each violated property names cells that exist in that state.
 func lintViolationCells(t *testing.T, p engine.Preset, trace engine.Trace) {
 	t.Helper()
 	for n := range trace.Steps {

@@ -12,7 +12,7 @@ import (
 )
 
 // ModelFaults lists what a model lacks before its verdicts mean something, each with a remedy. A
-// model needs a setup that breaks a property, a setup that keeps it and makes progress, words for
+// model needs a setup that violates a property, a setup that keeps it and makes progress, words for
 // each event and reason, unique keys, and a list of what it leaves out. Lint fails on these faults.
 // For a draft it only logs them.
 func ModelFaults(s *engine.Scenario) []string {
@@ -77,7 +77,7 @@ func missingLabelFaults(m engine.Machine) []string {
 	return faults
 }
 
-// emptyReasonFaults describes each blocked action and each broken property that gives no reason in
+// emptyReasonFaults describes each blocked action and each violated property that gives no reason in
 // the first states of a setup. It names each of them once.
 func emptyReasonFaults(u engine.Setup) []string {
 	const most = 100 // states

@@ -136,7 +136,7 @@ func stuck() engine.Machine {
 	return engine.Compile(model)
 }
 
-// TestStoppedSearchIsNoFault has a rule that breaks only beyond the states that the lint searches.
+// TestStoppedSearchIsNoFault has a property that is violated only beyond the states that the lint searches.
 func TestStoppedSearchIsNoFault(t *testing.T) {
 	const far = 30_000
 	isNear := func(n *int32) engine.Reason { return kit.Require(*n < far, "it is far") }

@@ -12,7 +12,7 @@ import (
 	"interleave/engine/report/mutants"
 )
 
-// mutantFile holds the results of `viz mutants`. Each line is about one mutant, rule or claim.
+// mutantFile holds the results of `viz mutants`. Each line is about one mutant, property or claim.
 const mutantFile = "testdata/mutants.txt"
 
 // Mutants checks testdata/mutants.txt against the model. The file must list every mutant. A mutant that

@@ -85,7 +85,7 @@ func stripMarks(text string) string {
 	return stripTermBrackets(markForm.ReplaceAllString(pointerForm.ReplaceAllString(text, "$1"), " "))
 }
 
-// checkValuesAreShown reports the numbers and values of a sentence that the stage does not show,
+// checkValuesAreShown reports the numbers and values of a sentence that the diagram does not show,
 // and unknown names.
 func (l *linter) checkValuesAreShown(where, sentence string, on diagramVocabulary) {
 	for _, word := range wordForm.FindAllString(stripMarks(sentence), -1) {
@@ -116,7 +116,7 @@ func asCellValue(word string) string {
 
 // diagramVocabulary holds the words and values that a text may mention.
 type diagramVocabulary struct {
-	shown map[string]bool // words on the stage, and in the cells that the text speaks of
+	shown map[string]bool // words in the diagram, and in the cells that the text speaks of
 	names map[string]bool // words of all keys and values, and the components
 	all   []engine.Value
 }
@@ -152,7 +152,7 @@ func newDiagramVocabulary(p walkthrough.Part) diagramVocabulary {
 	return on
 }
 
-// diagramText returns all words on the stage of a part. Without a declared scene, it shows every cell.
+// diagramText returns all words in the diagram of a part. Without a declared scene, it shows every cell.
 func diagramText(p walkthrough.Part) string {
 	run := p.Trace()
 	var texts []string

@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 )
 
-// lintPicture checks that the small picture marks the harm at some step of the report's run, and
+// lintPicture checks that the small picture marks the failure at some step of the report's run, and
 // nothing at its start.
 func lintPicture(t *testing.T, s *engine.Scenario) {
 	t.Helper()

@@ -21,7 +21,7 @@ const (
 
 // Scenes checks the declared drawing on every preset and on random runs of every declared setup.
 // Its layout must be the same in all states of a setup. Each place must follow from the cells that
-// it names, unless it recalls the run. The harm must be marked while a rule is broken, and nothing otherwise.
+// it names, unless it recalls the run. The failure must be marked while a property is violated, and nothing otherwise.
 // Each term must be in the glossary, and the subject of each key event must be drawn. A draft may have no Scene.
 //
 // If agree is not nil, it gets each state and returns an error where drawing and cells disagree.
@@ -159,7 +159,7 @@ func checkKeyEvent(drawing scene.Scene, key engine.KeyEvent) error {
 	)
 }
 
-// checkDrawn returns an error if the subject in a field of a key event is not drawn. The stage would silently mark
+// checkDrawn returns an error if the subject in a field of a key event is not drawn. The diagram would silently mark
 // something else.
 func checkDrawn(drawing scene.Scene, field, subject string) error {
 	if subject == "" {
@@ -179,7 +179,7 @@ func checkDrawn(drawing scene.Scene, field, subject string) error {
 	return fmt.Errorf("the %s %q of a key event is not drawn: name a node, or the first cell of a place, an item or a mark", field, subject)
 }
 
-// checkTerms returns an error if a place names a term that the glossary lacks. The stage would
+// checkTerms returns an error if a place names a term that the glossary lacks. The diagram would
 // silently show no definition.
 func checkTerms(s *engine.Scenario, place scene.Place) error {
 	names := []string{place.Term}
@@ -197,7 +197,7 @@ func checkTerms(s *engine.Scenario, place scene.Place) error {
 	return nil
 }
 
-// A layoutPart is a node or a place, with everything that decides how much room it takes.
+// A layoutPart is a node or a place, with everything that decides its size.
 type layoutPart struct{ name, size string }
 
 func layoutOf(drawing scene.Scene) []layoutPart {
@@ -239,9 +239,9 @@ func describeLayoutChange(before, after []layoutPart) string {
 	return "the places are in another order"
 }
 
-// checkFailureMatchesVerdicts returns an error if a scene marks a harm or a cause while no rule is
-// broken, or marks no harm while one is. A broken rule needs no flag if it names a cell that the
-// scene shows, because the stage marks that.
+// checkFailureMatchesVerdicts returns an error if a scene marks a failure or a cause while no property is
+// violated, or marks no failure while one is. A violated property needs no flag if it names a cell that the
+// scene shows, because the diagram marks that.
 func checkFailureMatchesVerdicts(drawing scene.Scene, verdicts []engine.Verdict) error {
 	violated := slices.DeleteFunc(slices.Clone(verdicts), func(v engine.Verdict) bool { return !v.Defect() })
 	switch hasFailure := drawing.HasFlag(scene.Harm); {

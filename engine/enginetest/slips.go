@@ -61,7 +61,7 @@ func declaredSetups(s *engine.Scenario) []engine.Setup {
 	return all
 }
 
-// unknownNameFaults describes each rule and each component that a scenario names and does not have.
+// unknownNameFaults describes each property and each component that a scenario names and does not have.
 // It sees the names that the model uses on the presets, and on a random run of each setup.
 func unknownNameFaults(s *engine.Scenario) []string {
 	used := usedNames{properties: map[string]string{s.FixRule: "FixRule"}, components: map[string]string{}}

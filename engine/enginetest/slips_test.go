@@ -12,7 +12,7 @@ import (
 )
 
 // TestSlipsAreNamedOnce checks what Lint and Scenes say of a model with one mistake. Its scene also
-// names a rule that only an undeclared setup has, which is none.
+// names a property that only an undeclared setup has, which is no mistake.
 func TestSlipsAreNamedOnce(t *testing.T) {
 	for slip, want := range map[string]string{
 		"":          "",

@@ -58,7 +58,7 @@ const (
 )
 
 // WalkthroughFaults lists what is wrong with the text of a walkthrough, each with its line in
-// walk.txt. Its numbers and values must be on the stage. A draft may have few chapters and
+// walk.txt. Its numbers and values must be in the diagram. A draft may have few chapters and
 // questions.
 func WalkthroughFaults(s *engine.Scenario, w *walkthrough.Walkthrough) []string {
 	l := newLinter(s, w)
@@ -215,7 +215,7 @@ func (l *linter) checkChapter(c walkthrough.Chapter) {
 	}
 }
 
-// resultVocabulary returns the words of the one or two stages with which a chapter ends.
+// resultVocabulary returns the words of the one or two diagrams with which a chapter ends.
 func resultVocabulary(c walkthrough.Chapter) diagramVocabulary {
 	if c.Versus == nil {
 		return newDiagramVocabulary(c.Shown)

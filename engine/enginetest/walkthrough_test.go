@@ -41,7 +41,7 @@ func TestWalkthroughFaults(t *testing.T) {
 	for _, c := range []struct{ from, to, says string }{
 		{"", "", ""},
 		{"has done three", "has done 3", ""},
-		{"three requests", "three of four requests", ""}, // the log on the stage has four
+		{"three requests", "three of four requests", ""}, // the log in the diagram has four
 		{"three requests", "nine requests", `walk.txt:5: the text has "nine", but the stage does not`},
 		{"three requests.", "three requests" + strings.Repeat(" and then some more", 20) + ".", ""},
 		{"> show om1/applied\n\n", "", ""},

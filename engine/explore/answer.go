@@ -27,7 +27,7 @@ func (s *search) answerAll(ctx context.Context, r *Result) []Answer {
 
 // answerInParallel calls the given function for each of the properties, on as many threads as the
 // memory limit allows. Each call gets its own copy of r. The first copy whose Ended has changed,
-// because a limit or ctx stopped the call, supplies r.Ended and r.Bound.
+// because a limit or ctx stopped the call, supplies r.Ended and r.Limit.
 func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Result, property int)) {
 	room := (s.options.MaxMemory - s.space.Bytes()) / (livenessBytesPerState * int64(max(1, r.States)))
 	threads := max(1, min(s.threads, len(properties), int(room)))
@@ -53,7 +53,7 @@ func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Re
 }
 
 // answerStateProperty fills in a for an always- or a reachable-property, from the first state found
-// that breaks or meets it. Without such a state, the verdict stays unknown unless r is complete.
+// that violates or meets it. Without such a state, the verdict stays unknown unless r is complete.
 func (s *search) answerStateProperty(r *Result, property int, a *Answer) {
 	count := s.total.Properties[property]
 	a.States = count.States

@@ -27,7 +27,7 @@ type breadthFirst struct {
 	depth        int // the depth of the last level that has states
 
 	progress func(Progress)
-	names    []engine.Verdict // the rules that a progress report may name as broken
+	names    []engine.Verdict // the properties that a progress report may name as violated
 	began    time.Time
 	reported time.Time
 
@@ -111,7 +111,7 @@ func (b *breadthFirst) reportProgress() {
 	})
 }
 
-// violatedProperties returns the names of the promised always-properties broken so far, separated by
+// violatedProperties returns the names of the required always-properties violated so far, separated by
 // commas.
 func (b *breadthFirst) violatedProperties() string {
 	var names []string

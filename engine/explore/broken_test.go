@@ -12,7 +12,7 @@ import (
 )
 
 // TestProgressHasViolatedProperties counts to 9, with time for a report at each step. The search is
-// stopped when it reports the rule that breaks at 3.
+// stopped when it reports the property that is violated at 3.
 func TestProgressHasViolatedProperties(t *testing.T) {
 	below := func(name string, limit int8) engine.Property[int8] {
 		return engine.Always(name, name, func(n *int8) (why engine.Reason) {
@@ -46,7 +46,7 @@ func TestProgressHasViolatedProperties(t *testing.T) {
 			}
 		}})
 		if last.Violated != "low" || last.Depth != 3 {
-			t.Errorf("the last progress report has Broken = %q at depth %d, want low at depth 3", last.Violated, last.Depth)
+			t.Errorf("the last progress report has Violated = %q at depth %d, want low at depth 3", last.Violated, last.Depth)
 		}
 		if last.Bytes == 0 {
 			t.Error("the last progress report has Bytes = 0, want the memory in use")

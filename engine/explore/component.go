@@ -48,7 +48,7 @@ func (c *component) contains(n uint32) bool {
 
 // findFairComponent returns the nearest strongly connected component in which a run can loop
 // without starving a fair event, or nil. Only components with a state whose index in g.order is
-// below the given bound count. It returns false if ctx ends first.
+// less than before count. It returns false if ctx ends first.
 func (g *subgraph) findFairComponent(ctx context.Context, before uint32) (*component, bool) {
 	var best *component
 	ok := g.forEachCycle(ctx, &before, func(c component, members []uint32) {

@@ -17,7 +17,7 @@ func TestEndedAsSearched(t *testing.T) {
 		m := drawn(t)
 		for i, a := range Search(context.Background(), m, Options{}).Answers {
 			if a.Kind == engine.KindEventually && a.Found() && !violatedAtTheEnd(m, a.Schedule, i) {
-				t.Fatalf("the counterexample of %s, %v, is not broken at its end", a.Name, a.Schedule)
+				t.Fatalf("the counterexample of %s, %v, does not violate it at its end", a.Name, a.Schedule)
 			}
 		}
 		run := happening(m, rapid.SliceOfN(rapid.SampledFrom(m.Events()), 0, 12).Draw(t, "run"))
@@ -27,7 +27,7 @@ func TestEndedAsSearched(t *testing.T) {
 			}
 			got := violatedAtTheEnd(m, run, i)
 			if want := isCounterexample(m, run, i); got != want {
-				t.Fatalf("%s is broken at the end of %v: %v, want %v", v.Property, run, got, want)
+				t.Fatalf("%s is violated at the end of %v: %v, want %v", v.Property, run, got, want)
 			}
 		}
 	})
@@ -88,7 +88,7 @@ func TestShortenEnded(t *testing.T) {
 				continue
 			}
 			if !violatedAtTheEnd(m, short.Schedule, i) || short.Shortest != nil && !violatedAtTheEnd(m, short.Shortest, i) {
-				t.Fatalf("%v is shortened to %+v, which does not break %s", run, short, v.Property)
+				t.Fatalf("%v is shortened to %+v, which does not violate %s", run, short, v.Property)
 			}
 			for n := range short.Schedule {
 				if violatedAtTheEnd(m, slices.Delete(slices.Clone(short.Schedule), n, n+1), i) {

@@ -6,11 +6,11 @@ import (
 	"interleave/engine"
 )
 
-// shorteningSteps bounds the events replayed to shorten one example, so that an interrupted
+// shorteningSteps limits the events replayed to shorten one example, so that an interrupted
 // simulation returns soon.
 const shorteningSteps = 400_000
 
-// answerFromShortestRun fills in a with the number of random runs that break or meet a rule, and
+// answerFromShortestRun fills in a with the number of random runs that violate or meet a property, and
 // the shortest schedule that it can make from the ones kept. If there are none, a stays unknown.
 func (s *simulation) answerFromShortestRun(property int, a *Answer) {
 	found := s.total.properties[property]
@@ -39,7 +39,7 @@ func (s *simulation) answerFromShortestRun(property int, a *Answer) {
 	s.confirmByReplay(s.toSchedule(best), tail, property, a)
 }
 
-// shortenRun removes events from the walker's run as long as it still breaks or meets the rule, and
+// shortenRun removes events from the walker's run as long as it still violates or meets the property, and
 // leaves the result in the walker. For an eventually-property, each attempt gets a new tail.
 func (w *walker) shortenRun(property int) {
 	needed := w.decidedAt[property]
@@ -55,7 +55,7 @@ func (w *walker) shortenRun(property int) {
 	w.replayUntilDecided(t.removePairs(t.minimize(slices.Clone(w.events[:needed]))), property)
 }
 
-// replayUntilDecided replays events, skipping disabled ones, until the rule is broken or met. For
+// replayUntilDecided replays events, skipping disabled ones, until the property is violated or met. For
 // an eventually-property it then adds the tail.
 func (w *walker) replayUntilDecided(events []int, property int) {
 	w.reset()
@@ -74,8 +74,8 @@ func (w *walker) replayUntilDecided(events []int, property int) {
 }
 
 // confirmByReplay replays schedule with [engine.Replay], as pages do, and sets a's verdict,
-// schedule and reason for the given rule. The tail, which begins at step tail, is cut where its
-// loop first closes. It panics if the replay does not break or meet the rule.
+// schedule and reason for the given property. The tail, which begins at step tail, is cut where its
+// loop first closes. It panics if the replay does not violate or meet the property.
 func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, property int, a *Answer) {
 	trace := engine.Replay(s.machine, schedule)
 	seen := map[engine.State]bool{}

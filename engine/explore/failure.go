@@ -9,11 +9,11 @@ import (
 )
 
 // FailureQuery asks whether any interleaving from a state leads to a failure. A failure is a state that violates one
-// of the invariants in Rules. It is also a failure if the system comes to rest, or loops through fair events,
-// without meeting one of the liveness properties in Rules.
+// of the invariants in Properties. It is also a failure if the system comes to rest, or loops through fair events,
+// without meeting one of the liveness properties in Properties.
 type FailureQuery struct {
 	From       engine.State
-	Properties []int // indexes into the result of [engine.Machine.Check]; From must break none of them
+	Properties []int // indexes into the result of [engine.Machine.Check]; From must violate none of them
 	// UsedUp returns the bound of the model that keeps a state from making progress, or "". A state with
 	// such a bound does not violate the liveness properties. UsedUp may be nil.
 	UsedUp    func(engine.State) string
@@ -22,7 +22,7 @@ type FailureQuery struct {
 	HasCounterexample bool
 
 	// If the search is inconclusive, the next three fields are tried in order until one finds a failure.
-	// Guides are schedules that lead to a failure from some other state. Each of their suffixes is tried.
+	// KnownRuns are schedules that lead to a failure from some other state. Each of their suffixes is tried.
 	KnownRuns  []engine.Schedule
 	Runs       int // random runs
 	LastStates int // the state limit of a final search; 0: none
@@ -30,9 +30,9 @@ type FailureQuery struct {
 
 // FailureResult is the answer to a [FailureQuery]. It depends on the machine and the query alone.
 type FailureResult struct {
-	// Counterexample is a counterexample: a schedule that leads to a failure. It is nil if none was found.
+	// Counterexample is a schedule that leads to a failure. It is nil if none was found.
 	Counterexample engine.Schedule
-	Property       int   // the rule that Way breaks
+	Property       int   // the property that Counterexample violates
 	IsShortest     bool  // the search has shown that no counterexample is shorter
 	IsSafe         bool  // no interleaving leads to a failure
 	SafeAfter      []int // the next events after which the search has proved that no failure can follow
@@ -40,7 +40,7 @@ type FailureResult struct {
 	Runs           int   // the number of random runs made
 }
 
-// FindFailure looks, on one thread, for an interleaving from q.From that violates one of q.Rules. It
+// FindFailure looks, on one thread, for an interleaving from q.From that violates one of q.Properties. It
 // returns an error only if ctx ends. It panics with an [engine.Panic] if the model panics.
 func FindFailure(ctx context.Context, m engine.Machine, q FailureQuery) (FailureResult, error) {
 	h := &failureSearch{query: q}
@@ -83,7 +83,7 @@ type failingStates struct {
 	mayPassThrough func(n uint32) bool
 }
 
-// searchUpTo discards the previous search, and looks for harm in at most maxStates states.
+// searchUpTo discards the previous search, and looks for a failure in at most maxStates states.
 func (h *failureSearch) searchUpTo(ctx context.Context, m engine.Machine, maxStates int) (r FailureResult) {
 	if h.search != nil {
 		h.space.Free()
@@ -128,7 +128,7 @@ func (h *failureSearch) close() {
 	}
 }
 
-// keepIfShorter records a path to harm and the rule that it breaks, if it is the shortest so far.
+// keepIfShorter records a path to a failure and the property that it violates, if it is the shortest so far.
 func (h *failureSearch) keepIfShorter(counterexample []int, property int) {
 	if h.shortestPath == nil || len(counterexample) < len(h.shortestPath) {
 		h.shortestPath = counterexample
@@ -136,8 +136,8 @@ func (h *failureSearch) keepIfShorter(counterexample []int, property int) {
 	}
 }
 
-// addViolatedStates adds the states that break an always-rule to h.targets, and keeps the path to the
-// nearest one if it is the shortest path to harm so far.
+// addViolatedStates adds the states that violate an always-property to h.targets, and keeps the path to the
+// nearest one if it is the shortest path to a failure so far.
 func (h *failureSearch) addViolatedStates(property int) {
 	count := h.total.Properties[property]
 	if count.States == 0 {
@@ -154,7 +154,7 @@ func (h *failureSearch) addViolatedStates(property int) {
 }
 
 // addStuckStates adds to h.targets the states in which the system can rest or loop without meeting
-// an eventually-rule, and keeps the path to the nearest if it is the shortest path to harm so far.
+// an eventually-property, and keeps the path to the nearest if it is the shortest path to a failure so far.
 func (h *failureSearch) addStuckStates(ctx context.Context, property int) {
 	g := subgraphOfUnmetProperty(h.search, property)
 	if _, ok := g.collectStates(ctx); !ok {
@@ -197,8 +197,8 @@ func (h *failureSearch) addStuckStates(ctx context.Context, property int) {
 	h.targets = append(h.targets, found)
 }
 
-// failureReachableByEvent reports, for each event enabled in the first state, whether harm is
-// reachable after it. The given states count as harmful too. Other unexpanded states count as
+// failureReachableByEvent reports, for each event enabled in the first state, whether a failure is
+// reachable after it. The given states count as failing too. Other unexpanded states count as
 // harmless.
 func (h *failureSearch) failureReachableByEvent(ctx context.Context, more ...failingStates) []bool {
 	back, ok := h.reverseEdges(ctx)
@@ -228,8 +228,8 @@ func (h *failureSearch) failureReachableByEvent(ctx context.Context, more ...fai
 	return follows
 }
 
-// safeFirstEvents returns the events enabled in the first state after which harm is proven
-// impossible: neither harm nor a state with unknown successors can be reached.
+// safeFirstEvents returns the events enabled in the first state after which a failure is proven
+// impossible: neither a failure nor a state with unknown successors can be reached.
 func (h *failureSearch) safeFirstEvents(ctx context.Context) (events []int) {
 	var unexpanded failingStates
 	for n := h.space.Expanded(); n < h.space.Len(); n++ {
@@ -244,7 +244,7 @@ func (h *failureSearch) safeFirstEvents(ctx context.Context) (events []int) {
 	return events
 }
 
-// failingFirstEvents returns the events enabled in the first state after which harm was found.
+// failingFirstEvents returns the events enabled in the first state after which a failure was found.
 func (h *failureSearch) failingFirstEvents(ctx context.Context) (events []int) {
 	enabled := h.space.Enabled(0, nil)
 	for i, mayFail := range h.failureReachableByEvent(ctx) {

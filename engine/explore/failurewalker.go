@@ -8,22 +8,22 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// Bounds of the runs that look for harm.
+// Limits of the runs that look for a failure.
 const (
 	failureSeed     = 1
 	failureRunDepth = 60     // random events before the tail
-	maxTrimEvents   = 20_000 // events that shortening one way may replay
-	failureSamples  = 3      // how many harmful runs are shortened; the shortest result is kept
+	maxTrimEvents   = 20_000 // events that shortening one counterexample may replay
+	failureSamples  = 3      // how many failing runs are shortened; the shortest result is kept
 )
 
-// failureWalker looks for harm by replaying known runs and by making random ones.
+// failureWalker looks for a failure by replaying known runs and by making random ones.
 type failureWalker struct {
 	*walker
 	machine engine.Machine
 	query   FailureQuery
 }
 
-// failingRun is a run that breaks a rule. For an eventually-rule, events does not include the tail.
+// failingRun is a run that violates a property. For an eventually-property, events does not include the tail.
 type failingRun struct {
 	events   []int
 	property int
@@ -37,8 +37,8 @@ func newFailureWalker(m engine.Machine, q FailureQuery) *failureWalker {
 	return &failureWalker{w, m, q}
 }
 
-// findPathToFailure tries the known harmful schedules in w.query.Guides, and then random runs. If one
-// does harm, it shortens it and sets r.Way and r.Rule. It counts the random runs in r.Runs.
+// findPathToFailure tries the failing schedules in w.query.KnownRuns, and then random runs. If one
+// fails, it shortens it and sets r.Counterexample and r.Property. It counts the random runs in r.Runs.
 func (w *failureWalker) findPathToFailure(ctx context.Context, r *FailureResult) {
 	found := w.tryKnownFailingRuns(ctx)
 	for ; found == nil && r.Runs < w.query.Runs && !yield.Stopped(ctx); r.Runs++ {
@@ -57,8 +57,8 @@ func (w *failureWalker) findPathToFailure(ctx context.Context, r *FailureResult)
 	}
 }
 
-// tryKnownFailingRuns replays the empty run and every suffix of each schedule in w.query.Guides,
-// each with its tail, and returns those that do harm. It tries every suffix because the first state
+// tryKnownFailingRuns replays the empty run and every suffix of each schedule in w.query.KnownRuns,
+// each with its tail, and returns those that fail. It tries every suffix because the first state
 // may lie anywhere along such a schedule.
 func (w *failureWalker) tryKnownFailingRuns(ctx context.Context) (found []failingRun) {
 	try := func(events []int) {
@@ -100,7 +100,7 @@ func (w *failureWalker) replayEnabled(events []int) {
 	}
 }
 
-// prefixToFirstFailure returns the walker's run up to its first harm, and false if it does none.
+// prefixToFirstFailure returns the walker's run up to its first failure, and false if it does not fail.
 func (w *failureWalker) prefixToFirstFailure() (run failingRun, ok bool) {
 	first := undecided
 	for _, property := range w.watched {
@@ -117,8 +117,8 @@ func (w *failureWalker) prefixToFirstFailure() (run failingRun, ok bool) {
 	return run, first != undecided
 }
 
-// shortenRun removes events from a run as long as its first harm still breaks the same rule. For an
-// eventually-rule, the result includes the tail.
+// shortenRun removes events from a run as long as its first failure still violates the same property. For an
+// eventually-property, the result includes the tail.
 func (w *failureWalker) shortenRun(run failingRun) engine.Schedule {
 	t := trimmer{eventsLeft: maxTrimEvents}
 	t.try = func(events []int) ([]int, bool) {

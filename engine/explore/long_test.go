@@ -55,7 +55,8 @@ func TestLargeCancel(t *testing.T) {
 func TestLargeTimeout(t *testing.T) {
 	r := explore.Search(t.Context(), newSnapdel(3, 8).machine(), explore.Options{Timeout: 300 * time.Millisecond})
 	if r.Ended != explore.Bounded || r.Limit != explore.TimeLimit {
-		t.Errorf("a search with a timeout has Ended = %q, Bound = %q, want %q, %q", r.Ended, r.Limit, explore.Bounded, explore.TimeLimit)
+		t.Errorf("a search with a timeout has Ended = %q, Limit = %q, want %q, %q",
+			r.Ended, r.Limit, explore.Bounded, explore.TimeLimit)
 	}
 }
 

@@ -20,11 +20,11 @@ type Progress struct {
 	Left     int
 	Elapsed  time.Duration
 	Bytes    int64  // memory of the states, their index and their edges
-	Violated string // names of the promised rules that some state breaks so far, with ", " between them
+	Violated string // names of the required properties that some state violates so far, with ", " between them
 
 	Widest engine.Spread // the field with the most values so far, with Options.Survey
 
-	// A simulation sets only these, Elapsed and Broken.
+	// A simulation sets only these, Elapsed and Violated.
 	Runs, Steps int // completed so far
 	RunsLeft    int
 }

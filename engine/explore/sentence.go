@@ -68,7 +68,7 @@ func (a Answer) textIfRecurring(text string) string {
 	return ""
 }
 
-// describeViolationPoint returns a phrase for the point at which a's schedule breaks the property,
+// describeViolationPoint returns a phrase for the point at which a's schedule violates the property,
 // such as "after 3 steps" or "nothing more can happen after 3 steps". The parameter from is the
 // step at which the search began. It is added only to the step numbers of a loop: "steps 4 to 6 can
 // repeat …".

@@ -11,7 +11,7 @@ func TestSentences(t *testing.T) {
 	all := explore.Result{States: 7396, Transitions: 26316, Depth: 28, Ends: 1, Ended: explore.Exhausted, Complete: true}
 	cut := explore.Result{States: 1, Ended: explore.Cancelled}
 	late := explore.Result{States: 900, Depth: 29, Within: 28, Ended: explore.Bounded, Limit: explore.TimeLimit}
-	way := make(engine.Schedule, 3)
+	schedule := make(engine.Schedule, 3)
 	for _, c := range []struct {
 		result explore.Result
 		answer explore.Answer
@@ -44,22 +44,22 @@ func TestSentences(t *testing.T) {
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindReachable, Verdict: engine.Reached, Schedule: way[:1]},
+			answer: explore.Answer{Kind: engine.KindReachable, Verdict: engine.Reached, Schedule: schedule[:1]},
 			want:   "after 1 step",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: way, Finish: engine.DeadEnd},
+			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: schedule, Finish: engine.DeadEnd},
 			want:   "nothing more can happen after 3 steps: why",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: way, Finish: engine.Standstill},
+			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: schedule, Finish: engine.Standstill},
 			want:   "nothing more has to happen after 3 steps: why",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: way, Finish: engine.Loop, Loop: 1},
+			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: schedule, Finish: engine.Loop, Loop: 1},
 			want:   "steps 2 to 3 can repeat forever, and it never happens: why",
 		},
 		{
@@ -69,7 +69,7 @@ func TestSentences(t *testing.T) {
 				Again:    true,
 				Verdict:  engine.Broken,
 				Reason:   "why",
-				Schedule: way,
+				Schedule: schedule,
 				Finish:   engine.Loop,
 				Loop:     2,
 			},

@@ -42,7 +42,7 @@ func (r Result) simulationSummary() string {
 }
 
 // simulationSentence is [Result.Sentence] for a simulation. It says in how many runs the property
-// was broken or met, and describes one of them.
+// was violated or met, and describes one of them.
 func (r Result) simulationSentence(a Answer) string {
 	s := r.Simulation
 	share := "in " + s.Share(a.Runs) + " of the runs"

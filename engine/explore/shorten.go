@@ -10,7 +10,7 @@ import (
 
 // Shortened is the result of [Shorten].
 type Shortened struct {
-	// Schedule still breaks the property at its last event, and no single event can be removed from
+	// Schedule still violates the property at its last event, and no single event can be removed from
 	// it.
 	Schedule engine.Schedule
 	// Shortest is a globally shortest counterexample, if the search found one that is shorter than
@@ -20,10 +20,10 @@ type Shortened struct {
 	Least bool
 }
 
-// Shorten minimizes a schedule that breaks a property, or meets a reachable-property, from the
+// Shorten minimizes a schedule that violates a property, or meets a reachable-property, from the
 // machine's start. It drops the events that cannot happen, removes more by delta debugging (Zeller
 // and Hildebrandt's ddmin), and then searches for an even shorter schedule. It returns an error if
-// the property or an event is unknown, if the schedule does not break or meet the property, or if
+// the property or an event is unknown, if the schedule does not violate or meet the property, or if
 // the model panics in the search.
 func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, property string, o Options) (Shortened, error) {
 	tester, err := newScheduleTester(m, property)
@@ -85,7 +85,7 @@ func newScheduleTester(m engine.Machine, property string) (scheduleTester, error
 }
 
 // replayUntilDecided replays events and returns those that happened, up to the first state that
-// breaks t's property or meets a reachable-property. ok is false if there is no such state. An
+// violates t's property or meets a reachable-property. ok is false if there is no such state. An
 // eventually-property is judged only at the end of the run.
 func (t scheduleTester) replayUntilDecided(events []int) (happened []int, ok bool) {
 	if t.isLiveness {
@@ -111,7 +111,7 @@ func (t scheduleTester) replayUntilDecided(events []int) (happened []int, ok boo
 }
 
 // replayForLiveness replays all events and returns those that happened. ok reports whether the run,
-// judged as complete, breaks t's eventually-property.
+// judged as complete, violates t's eventually-property.
 func (t scheduleTester) replayForLiveness(events []int) (happened []int, ok bool) {
 	schedule := make(engine.Schedule, len(events))
 	for i, e := range events {

@@ -16,7 +16,7 @@ import (
 // The number of random events in a run of a simulation.
 const (
 	DefaultRunDepth = 150     // twice the longest run of a report
-	MaxRunDepth     = 100_000 // bounds the memory of a run, and the wait for its end
+	MaxRunDepth     = 100_000 // limits the memory of a run, and the wait for its end
 )
 
 // batchSteps is roughly how many random events a thread runs before it merges its results and
@@ -35,7 +35,7 @@ type SimulationOptions struct {
 	// Progress is called from the simulation's goroutines, never concurrently. It blocks the
 	// simulation while it runs.
 	Progress func(Progress)
-	// UsedUp is the result of [UsedUp], or nil. A run whose tail ends with a used-up budget breaks
+	// UsedUp is the result of [UsedUp], or nil. A run whose tail ends with a used-up bound violates
 	// no eventually-property. It must be safe for concurrent use.
 	UsedUp func(engine.State) string
 }
@@ -61,7 +61,7 @@ type Simulation struct {
 	// They say nothing about eventually-properties.
 	Unsettled int
 	// AtBound counts the runs that missed an eventually-property, but are excused by a used-up
-	// budget of the model.
+	// bound of the model.
 	AtBound int
 }
 

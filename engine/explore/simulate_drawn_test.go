@@ -44,7 +44,7 @@ func TestSimulateDrawnModels(t *testing.T) {
 }
 
 // DrawWalk draws a machine and makes a random run of it. It returns the events before the tail, and
-// for each rule whether the walker has found it decided. It serves tests that import package analysis.
+// for each property whether the walker has found it decided. It serves tests that import package analysis.
 func DrawWalk(t *rapid.T) (m engine.Machine, events engine.Schedule, decided []bool) {
 	m = drawn(t)
 	s := simulation{machine: m, properties: m.Check(m.Start())}

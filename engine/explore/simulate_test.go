@@ -14,7 +14,7 @@ import (
 	"interleave/engine/explore"
 )
 
-// counter returns a machine whose one fair event counts up to a limit. Its rules are that the count
+// counter returns a machine whose one fair event counts up to a limit. Its properties are that the count
 // stays below the limit, that it comes to -1, and that it is below the limit again and again.
 func counter(limit int, do func(*int)) engine.Machine {
 	unless := func(holds func(int) bool) func(*int) engine.Reason {
@@ -121,7 +121,7 @@ func TestSimulateFailure(t *testing.T) {
 	}
 }
 
-// TestSimulateWritingGuard has a guard that breaks a rule by changing the state, which a replay repeats.
+// TestSimulateWritingGuard has a guard that violates a property by changing the state, which a replay repeats.
 func TestSimulateWritingGuard(t *testing.T) {
 	m := engine.Compile(engine.Model[int]{
 		Actions: []engine.Action[int]{{

@@ -32,7 +32,8 @@ func searchSnapdel(t *testing.T, p snapdel, want counts) {
 			continue // one replica agrees with itself
 		}
 		if n := 2*int(p.remove) + 2; len(a.Schedule) != n {
-			t.Errorf("snapdel(%d, %d), %d threads: agreement breaks after %d events, want %d", p.replicas, p.entries, threads, len(a.Schedule), n)
+			t.Errorf("snapdel(%d, %d), %d threads: agreement is violated after %d events, want %d",
+				p.replicas, p.entries, threads, len(a.Schedule), n)
 		}
 		if threads > 1 && !equal(a.Schedule, before) {
 			t.Errorf("snapdel(%d, %d): %d threads find %v, want %v as with fewer", p.replicas, p.entries, threads, a.Schedule, before)

@@ -33,7 +33,7 @@ func leaveAlone(trace engine.Trace) (whole engine.Trace, repeats int) {
 	return trace, trace.Len()
 }
 
-// TestTailMissesNothing checks that a walker finds each rule broken that is never met again if its run
+// TestTailMissesNothing checks that a walker finds each property violated that is never met again if its run
 // is left alone, and no other. The tail of a page has the same events, but ends at the first fair loop.
 func TestTailMissesNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
@@ -52,7 +52,7 @@ func TestTailMissesNothing(t *testing.T) {
 			}
 			never := !slices.ContainsFunc(steps, func(s engine.Step) bool { return s.Verdicts[i].Reason == "" })
 			if property.Kind == engine.KindEventually && violated[i] != never {
-				t.Fatalf("after %v, %s is broken: %v, want %v", events, property.Property, violated[i], never)
+				t.Fatalf("after %v, %s is violated: %v, want %v", events, property.Property, violated[i], never)
 			}
 		}
 	})

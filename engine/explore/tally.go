@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 )
 
-// keptExamples is how many runs are shortened for each rule. Shortening often ends in a local
+// keptExamples is how many runs are shortened for each property. Shortening often ends in a local
 // minimum, so the best of several is much shorter than one.
 const keptExamples = 8
 
@@ -21,13 +21,13 @@ type tally struct {
 	failedRun              int
 }
 
-// propertyTally counts the runs that break a rule, or meet a reachable one.
+// propertyTally counts the runs that violate a property, or meet a reachable one.
 type propertyTally struct {
 	runs     int
 	examples []example // the shortest of those runs, shortest first
 }
 
-// example identifies a run that breaks or meets a rule. The run's number and the seed reproduce it.
+// example identifies a run that violates or meets a property. The run's number and the seed reproduce it.
 type example struct{ steps, run int }
 
 func newTally(properties int) tally { return tally{properties: make([]propertyTally, properties)} }

@@ -7,19 +7,19 @@ import (
 	"interleave/engine/internal/turns"
 )
 
-// maxTail bounds the length of a tail: the fair events that end a run, after its random events. Pages
+// maxTail limits the length of a tail: the fair events that end a run, after its random events. Pages
 // follow a tail for 500 events, and detecting a loop can take three times as many events as closing it.
 const maxTail = 1500
 
-// undecided is the value of walker.decidedAt for a rule that no step has decided.
+// undecided is the value of walker.decidedAt for a property that no step has decided.
 const undecided = -1
 
-// walker executes one run at a time, and checks rules after each event.
+// walker executes one run at a time, and checks properties after each event.
 type walker struct {
 	cursor     engine.Cursor
 	start      engine.State
 	properties []engine.Verdict
-	watched    []int // the indexes of the rules that are checked
+	watched    []int // the indexes of the properties that are checked
 	order      turns.Order
 	picker     eventPicker
 	usedUp     func(engine.State) string // or nil
@@ -27,11 +27,11 @@ type walker struct {
 	events    []int // of the run
 	tailStart int   // the index in events at which the tail begins
 	settled   bool  // the tail has come to rest or to a loop
-	isExcused bool  // the tail misses an eventually-property, but a budget of the model is used up
-	decidedAt []int // for each rule, the step that breaks it, or that meets a reachable one
+	isExcused bool  // the tail misses an eventually-property, but a bound of the model is used up
+	decidedAt []int // for each property, the step that violates it, or that meets a reachable one
 
-	open        []int // rules that a state may still break, or meet for the first time
-	unmetInLoop []int // recurring rules that the tail has not met since markLoopStart
+	open        []int // properties that a state may still violate, or meet for the first time
+	unmetInLoop []int // recurring properties that the tail has not met since markLoopStart
 }
 
 func newWalker(m engine.Machine, properties []engine.Verdict) *walker {
@@ -77,7 +77,7 @@ func (w *walker) reset() {
 	w.checkUndecidedProperties()
 }
 
-// applyEvent applies an event and checks the rules in the new state. It appends the event to
+// applyEvent applies an event and checks the properties in the new state. It appends the event to
 // w.events first, so that the list includes it even if the model panics.
 func (w *walker) applyEvent(event int) {
 	w.events = append(w.events, event)
@@ -85,10 +85,10 @@ func (w *walker) applyEvent(event int) {
 	w.checkUndecidedProperties()
 }
 
-// checkUndecidedProperties tests each rule in w.open against the current state. It removes an
-// always-rule that is broken, and a reachable- or eventually-rule that is met. For the first two
-// kinds, it records the step in w.decidedAt. For an eventually-rule, an entry there means
-// "broken", which judgeLivenessAtEnd decides after the tail.
+// checkUndecidedProperties tests each property in w.open against the current state. It removes an
+// always-property that is violated, and a reachable- or eventually-property that is met. For the first two
+// kinds, it records the step in w.decidedAt. For an eventually-property, an entry there means
+// "violated", which judgeLivenessAtEnd decides after the tail.
 func (w *walker) checkUndecidedProperties() {
 	for k := len(w.open) - 1; k >= 0; k-- {
 		i := w.open[k]
@@ -158,7 +158,7 @@ func (w *walker) markLoopStart() {
 }
 
 // judgeLivenessAtEnd judges a run that has come to rest or to a loop. Each eventually-property that
-// is still unmet is broken, unless a used-up budget excuses the run.
+// is still unmet is violated, unless a used-up bound excuses the run.
 func (w *walker) judgeLivenessAtEnd() {
 	w.settled = true
 	isMissed := len(w.unmetInLoop) > 0 || slices.ContainsFunc(w.open, func(i int) bool { return w.properties[i].Kind == engine.KindEventually })

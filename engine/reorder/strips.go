@@ -100,7 +100,7 @@ func stripsBetween(f *analysis.ExtendedRun, step, first, last int, setups []engi
 }
 
 // withFailingTail appends the tail's events to the schedule if only the tail fails (the outcome is
-// Open). The run itself then fails, so no search is needed to decide its outcome. Any other account
+// Open). The run itself then fails, so no search is needed to decide its outcome. Any other result
 // is returned unchanged.
 func withFailingTail(source analysis.Source, result *analysis.Result) *analysis.Result {
 	f := result.Extended
@@ -110,7 +110,7 @@ func withFailingTail(source analysis.Source, result *analysis.Result) *analysis.
 	return analysis.Analyze(source, f.StepInto(result.At, f.Trace.Len()).At(result.At.Step))
 }
 
-// judge returns the outcome of a run as a Moment. The account's address must be at the step of the moved event.
+// judge returns the outcome of a run as a Moment. The result's address must be at the step of the moved event.
 func judge(result *analysis.Result) Moment {
 	f := result.Extended
 	step := result.At.Step

@@ -9,7 +9,7 @@ import (
 
 // KeyOf returns the key that a title stands for: "Table cache" becomes "table-cache".
 func KeyOf(title string) string {
-	key := make([]byte, 0, 64) // on the stack: a stage asks for hundreds of keys
+	key := make([]byte, 0, 64) // on the stack: a diagram asks for hundreds of keys
 	for word := range strings.FieldsSeq(title) {
 		if len(key) > 0 {
 			key = append(key, '-')

@@ -64,7 +64,7 @@ type Comparison struct {
 	More      int  // the rows that are left out
 	Grows     bool // it takes the room that its rows need, as the run ends here
 	// IsOfProperty means that its rows are the variables that the violated property reads, in every step.
-	// The stage draws [Scene.Aligned] in place of such a comparison.
+	// The diagram draws [Scene.Aligned] in place of such a comparison.
 	IsOfProperty bool
 }
 

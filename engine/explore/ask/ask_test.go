@@ -40,7 +40,7 @@ func TestParse(t *testing.T) {
 	}
 }
 
-// Bind resolves the names in a question. It suggests similar names for an unknown one, and refuses counters.
+// Bind resolves the names in a question. It suggests similar names for an unknown one, and refuses tallies.
 func TestBind(t *testing.T) {
 	for _, c := range []struct{ scenario, ask, want string }{
 		{"hdds-17458", "om1/bukcet/b=present", "This version has no value called \"om1/bukcet/b\". Did you mean om1/bucket/b or om2/bucket/b?"},

@@ -11,7 +11,7 @@ import (
 	"interleave/engine/explore"
 )
 
-// The bounds of a stored search. A server repeats the search with the same bounds.
+// The limits of a stored search. A server repeats the search with the same limits.
 const (
 	MaxStates = 2_000_000
 	MaxMemory = 400 << 20
@@ -31,7 +31,7 @@ const (
 const reportHead = "# What a search finds in the setup of the preset \"report\", or random runs if it is too large. Written by a test:\n" +
 	"# go test -tags long ./scenarios/... -run TestLargeReportSetup -update\n"
 
-// ReportSetups returns the setup of the preset "report" with the shipped versions, and then with
+// ReportSetups returns the setup of the preset "report" with the unpatched versions, and then with
 // the patched ones if there is a patch. It returns nothing without that preset.
 func ReportSetups(s *engine.Scenario) []engine.Setup {
 	setup, _, err := s.Preset(engine.ReportPresetName)

@@ -101,7 +101,7 @@ const atStart = "nothing" // instead of a schedule without events
 
 // Read returns the results of complete searches: of the declared setups, and of the report's own
 // where a search has finished. The model may have changed since they were found. It leaves out a
-// result that no longer fits the model: a schedule that cannot happen or breaks nothing, a missing
+// result that no longer fits the model: a schedule that cannot happen or violates nothing, a missing
 // property.
 func Read(s *engine.Scenario) map[engine.Setup]explore.Result {
 	known := parseReportVerdicts(s, false)

@@ -29,7 +29,7 @@ func PrintInTable(setup engine.Setup, r explore.Result) string {
 	return b.String()
 }
 
-// cellStates bounds the first search for a cell of the grid. If that finds a counterexample for each property of its
+// cellStates limits the first search for a cell of the grid. If that finds a counterexample for each property of its
 // cells, a larger search would change no sign.
 const cellStates = 500_000
 

@@ -1,5 +1,5 @@
 // Package turns defines the order of events in a tail: what happens if a system is left alone.
-// Forecasts and random runs both follow it.
+// Extended runs and random runs both follow it.
 package turns
 
 import (

@@ -95,7 +95,7 @@ func lookUp(planned rollout.Search, column rollout.Column, found Found) (s Searc
 	if !hasAnswer {
 		a = explore.Answer{Name: planned.Property, Verdict: engine.Unknown}
 	}
-	a.Optional = false // the row asks for the property, even where the system does not promise it
+	a.Optional = false // the row asks for the property, even where the system does not require it
 	return Search{Setup: setup, HasResult: hasResult, States: r.States, Answer: a, Verdict: verdict.OfProperty(setup, a), planned: planned}, true
 }
 

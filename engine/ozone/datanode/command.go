@@ -111,7 +111,7 @@ func (c *Command) sortsBefore(o *Command) bool {
 	return c.Term < o.Term
 }
 
-// tasksEqual reports whether the equals method of a version takes two tasks for equal. As shipped it
+// tasksEqual reports whether the equals method of a version takes two tasks for equal. Unpatched, it
 // ignores the term.
 func (v Version) tasksEqual(a, b *Command) bool {
 	switch {

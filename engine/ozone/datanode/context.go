@@ -134,8 +134,8 @@ func (d *Datanode) findEqualTask(r *Rules, c *Command) (p Place, i int) {
 	return Waiting, -1
 }
 
-// dropDuplicate drops a command that equals a task in flight (ReplicationSupervisor.addToQueue). As
-// shipped, nothing of it remains. If that task is later dropped for its old term, the work is never
+// dropDuplicate drops a command that equals a task in flight (ReplicationSupervisor.addToQueue).
+// Unpatched, nothing of it remains. If that task is later dropped for its old term, the work is never
 // done, which is the bug of HDDS-16804.
 func (d *Datanode) dropDuplicate(r *Rules, duplicate Command) {
 	place, i := d.findEqualTask(r, &duplicate)

@@ -50,7 +50,7 @@ func (m *Members) Update(r *Rules, ring, config raft.Peers, rec *engine.Recorder
 	}
 }
 
-// addOMNodeToPeers is OzoneManager.addOMNodeToPeers for the new member n. As shipped, a provider that
+// addOMNodeToPeers is OzoneManager.addOMNodeToPeers for the new member n. Unpatched, a provider that
 // is created here lacks n, which enters peerNodesMap only afterwards. That is HDDS-16832.
 func (m *Members) addOMNodeToPeers(r *Rules, n int8, config raft.Peers, rec *engine.Recorder) {
 	if !config.Has(n) {

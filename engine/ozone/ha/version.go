@@ -1,6 +1,6 @@
 package ha
 
-// Version has the mechanisms in which versions of an OM differ. The zero value is the code as shipped.
+// Version has the mechanisms in which versions of an OM differ. The zero value is the unpatched code.
 type Version struct {
 	// AddsAlways is the patch. OzoneManager.addOMNodeToPeers calls
 	// OmRatisSnapshotProvider.addNewPeerNode even if it has just created the provider.

@@ -26,11 +26,11 @@ import (
 // is 4 and Skipped is 3, so the flush of write 3 will move Applied to 4.
 type Pipeline struct {
 	Handed   int8 // last entry that Ratis has given to the state machine (StateMachineUpdater.appliedIndex)
-	Executed int8 // last transaction that reads can find; "OM applied" on the stage
+	Executed int8 // last transaction that reads can find; "OM applied" in the diagram
 	Swapped  int8 // last transaction that has left the current buffer
 	Flushed  int8 // last transaction in RocksDB (transactionInfoTable)
 
-	Applied  int8 // BaseStateMachine.lastAppliedTermIndex; "Last applied index" on the stage
+	Applied  int8 // BaseStateMachine.lastAppliedTermIndex; "Last applied index" in the diagram
 	Notified int8 // last CONF entry that the state machine was told of (lastNotifiedTermIndex)
 	Skipped  int8 // last transaction before Notified (lastSkippedIndex)
 

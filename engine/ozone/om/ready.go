@@ -17,7 +17,7 @@ func (s Status) String() string {
 }
 
 // Readiness lists the mechanisms in which versions differ when they decide whether an OM is ready, and
-// how it reads. The zero value is the code as shipped.
+// how it reads. The zero value is the unpatched code.
 type Readiness struct {
 	// NeedsTerm makes READY also need the term of the applied index to be the current
 	// one (the patch).

@@ -4,7 +4,7 @@ package om
 type Version struct {
 	// CountsMarkers makes the check of DeleteBucket take a delete marker in the
 	// snapshotInfo cache for a snapshot
-	// (OMBucketDeleteRequest.bucketContainsSnapshotInCache as shipped).
+	// (OMBucketDeleteRequest.bucketContainsSnapshotInCache, unpatched).
 	CountsMarkers bool
 	// ReadsRawRows makes the check count every RocksDB row of the bucket as a snapshot, even if the cache has a
 	// delete marker for that row (OMBucketDeleteRequest.bucketContainsSnapshotInTable).

@@ -96,8 +96,8 @@ const tooWide = `(() => {
 	return by <= 0 ? "" : by + " pixels: " + [...document.querySelectorAll("body *")].filter(sticksOut).slice(0, 4).map(describe).join("; ");
 })()`
 
-// room is the height that is left beside what keeps its place.
-const room = `(() => {
+// heightLeft is the height that is left beside what keeps its place.
+const heightLeft = `(() => {
 	let taken = 0;
 	for (const e of document.querySelectorAll("body *")) {
 		if (!/fixed|sticky/.test(getComputedStyle(e).position)) continue;
@@ -130,7 +130,7 @@ func fits(t *testing.T, tb *tab, path string, also ...func(width int)) {
 		}
 	}
 	tb.size(320, 256)
-	if left := eval[int](tb, room); left < 128 {
+	if left := eval[int](tb, heightLeft); left < 128 {
 		t.Errorf("%.120s: at 400 %% %d of 256 pixels are left for the board, want at least 128", path, left)
 	}
 }

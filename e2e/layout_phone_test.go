@@ -70,10 +70,10 @@ func TestPhoneShowsTheLogsToChooseBy(t *testing.T) {
 	t.Parallel()
 	const logsEnd = `Math.max(...[...document.querySelectorAll("[data-column=raft-log] .thing")].map((e) => e.getBoundingClientRect().bottom))`
 	const areInSight = logsEnd + ` <= document.querySelector(".boxes > .dock").getBoundingClientRect().top`
-	teacher, room := startClass(t, common(t)+"/s/hdds-17579?k=22&p=report")
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-17579?k=22&p=report")
 	phone := newTab(t, scriptOn)
 	phone.size(390, 790)
-	openLive(phone, room)
+	openLive(phone, classroom)
 	teacher.click("#vote")
 	awaitText(phone, "#verdict", "Vote:")
 	want(t, "whether a vote shows the logs", eval[bool](phone, areInSight), true)
@@ -107,8 +107,8 @@ func TestLowPhoneShowsBothOMs(t *testing.T) {
 	const status = "[data-column=leader-status]"
 	const log = "[data-column=raft-log]"
 
-	teacher, room := startClass(t, common(t)+"/s/hdds-17579?k=22&p=report")
-	openLive(phone, room)
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-17579?k=22&p=report")
+	openLive(phone, classroom)
 	teacher.click("#vote")
 	awaitText(phone, "#verdict", "Vote:")
 	wantAboveDock(status)

@@ -169,10 +169,10 @@ func TestCurrentStepInSight(t *testing.T) {
 // may choose another one, and sees their vote in words.
 func TestClassFollowsTheTab(t *testing.T) {
 	t.Parallel()
-	teacher, room := startClass(t, at(common(t), "k=14&p=report"))
+	teacher, classroom := startClass(t, at(common(t), "k=14&p=report"))
 	student := newTab(t, scriptOn)
 	teacher.unfold("log")
-	openLive(student, room)
+	openLive(student, classroom)
 	student.wait("#log[open]")
 	teacher.unfold("still")
 	student.wait("#still[open] .board")

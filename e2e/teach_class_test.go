@@ -17,16 +17,16 @@ import (
 // class is a classroom with a presenter and two students, one of them on a phone behind a line
 // of its own.
 type class struct {
-	t                          *testing.T
-	presenter, follower, phone *tab
-	line                       *line
+	t                        *testing.T
+	presenter, laptop, phone *tab
+	line                     *line
 }
 
 // part runs a part of a journey, in which the tabs are at home. What follows a part that
 // failed would fail, too.
 func (c *class) part(name string, f func(t *testing.T)) {
 	c.t.Helper()
-	tabs := []*tab{c.presenter, c.follower, c.phone}
+	tabs := []*tab{c.presenter, c.laptop, c.phone}
 	ok := c.t.Run(name, func(t *testing.T) {
 		for _, tb := range tabs {
 			tb.t = t
@@ -50,7 +50,7 @@ func (tb *tab) shows(step string) {
 
 // all waits until everybody shows a step.
 func (c *class) all(step string) {
-	for _, tb := range []*tab{c.presenter, c.follower, c.phone} {
+	for _, tb := range []*tab{c.presenter, c.laptop, c.phone} {
 		tb.t.Helper()
 		tb.shows(step)
 	}
@@ -74,11 +74,11 @@ func (tb *tab) asleep(is bool) {
 func TestClass(t *testing.T) {
 	t.Parallel()
 	base, stop, again := mortal(t)
-	c := &class{t: t, presenter: newTab(t, scriptOn), follower: newTab(t, scriptOn), phone: newTab(t, scriptOn), line: newLine(t, base)}
+	c := &class{t: t, presenter: newTab(t, scriptOn), laptop: newTab(t, scriptOn), phone: newTab(t, scriptOn), line: newLine(t, base)}
 	presenter := c.presenter
-	follower := c.follower
+	student := c.laptop
 	phone := c.phone
-	for _, tb := range []*tab{presenter, follower, phone} {
+	for _, tb := range []*tab{presenter, student, phone} {
 		tb.allowConsole("WebSocket")
 		tb.allowConsole("net::ERR_") // a killed server leaves requests without an answer
 	}
@@ -87,10 +87,10 @@ func TestClass(t *testing.T) {
 	presenter.click("#class")
 	classroom := presenter.location()
 	presenter.shows("15")
-	follower.open(classroom)
-	follower.shows("15")
+	student.open(classroom)
+	student.shows("15")
 	presenter.press(kb.ArrowRight)
-	follower.shows("16")
+	student.shows("16")
 
 	c.part("a_phone_joins_by_code", func(t *testing.T) {
 		phone.size(390, 844)
@@ -100,7 +100,7 @@ func TestClass(t *testing.T) {
 	})
 	c.part("votes", func(t *testing.T) {
 		c.openVote()
-		follower.press("2")
+		student.press("2")
 		phone.click("[data-node=om1] .event-slot > .event")
 		phone.click("[data-node=om2] .event-slot > .event") // in the place of the first
 		presenter.awaits("the votes", func() bool { return presenter.text("#present-now") == "2 of 2 have voted" })
@@ -113,23 +113,23 @@ func TestClass(t *testing.T) {
 		phone.wait("[data-node=om2] .event-slot > .voted")
 	})
 	c.part("looking_around_and_back_with_one_key", func(t *testing.T) {
-		follower.press(kb.ArrowLeft)
-		follower.shows("15")
+		student.press(kb.ArrowLeft)
+		student.shows("15")
 		presenter.press(kb.ArrowRight)
 		phone.shows("17")
-		follower.awaits("the class has gone on", func() bool {
-			return follower.text("#along") == "The class has moved on. You are exploring on your own."
+		student.awaits("the class has gone on", func() bool {
+			return student.text("#along") == "The class has moved on. You are exploring on your own."
 		})
-		follower.shows("15")
-		follower.press("r")
-		follower.shows("17")
+		student.shows("15")
+		student.press("r")
+		student.shows("17")
 	})
 	c.part("a_step_leaves_the_keyboard_where_it_was", func(t *testing.T) {
-		eval[bool](follower, `(document.querySelector("[data-node=om2] .event-slot>.event").focus(), true)`)
+		eval[bool](student, `(document.querySelector("[data-node=om2] .event-slot>.event").focus(), true)`)
 		presenter.press(kb.ArrowLeft)
 		c.all("16")
 		const isEventFocused = `document.activeElement.matches("[data-node=om2] .event-slot>.event")`
-		want(t, "whether an event has the keyboard", eval[bool](follower, isEventFocused), true)
+		want(t, "whether an event has the keyboard", eval[bool](student, isEventFocused), true)
 	})
 	c.part("a_proxy_cuts_what_is_idle", func(t *testing.T) {
 		c.line.cut()
@@ -150,9 +150,9 @@ func TestClass(t *testing.T) {
 	c.part("a_locked_phone_is_opened", func(t *testing.T) {
 		phone.asleep(true)
 		presenter.press(kb.ArrowLeft)
-		follower.shows("18")
+		student.shows("18")
 		presenter.press(kb.ArrowLeft)
-		follower.shows("17")
+		student.shows("17")
 		phone.asleep(false)
 		c.all("17")
 	})
@@ -164,10 +164,10 @@ func TestClass(t *testing.T) {
 	})
 	c.part("the_server_is_started_again", func(t *testing.T) {
 		c.openVote()
-		follower.press("2")
+		student.press("2")
 		presenter.awaits("the vote", func() bool { return presenter.text("#present-now") == "1 of 2 have voted" })
 		stop()
-		for _, tb := range []*tab{presenter, follower, phone} {
+		for _, tb := range []*tab{presenter, student, phone} {
 			tb.wait("html[data-lost]")
 		}
 		presenter.click(`.sections a[href*="/about"]`) // to another page, which cannot be loaded now
@@ -189,51 +189,51 @@ func TestClass(t *testing.T) {
 		presenter.click(more)
 		presenter.click("#class")
 		classroom = presenter.location()
-		follower.open(classroom)
+		student.open(classroom)
 		phone.open(c.line.base + "/open?link=" + path.Base(classroom))
-		follower.click("#ask li:nth-child(1) .choice")
+		student.click("#ask li:nth-child(1) .choice")
 		phone.click("#ask li:nth-child(3) .choice")
 		presenter.awaits("the votes", func() bool { return presenter.text("#present-now") == "2 of 2 have voted" })
-		follower.press("n") // leads to the next chapter elsewhere
-		follower.press("m") // only the teacher makes the move
+		student.press("n") // leads to the next chapter elsewhere
+		student.press("m") // only the teacher makes the move
 		presenter.click("#ask li:nth-child(1) .choice")
 		judged := func() {
-			follower.awaits("the wrong vote", func() bool { return strings.HasPrefix(follower.text("#outcome"), "No.") })
+			student.awaits("the wrong vote", func() bool { return strings.HasPrefix(student.text("#outcome"), "No.") })
 			phone.awaits("the right vote", func() bool { return strings.HasPrefix(phone.text("#outcome"), "Right.") })
 			presenter.awaits("the votes", func() bool { return strings.Join(presenter.texts(".votes"), ", ") == "1 of 2, 0 of 2, 1 of 2" })
 		}
 		judged()
 		says(t, presenter, "#tally .right", "C. ")
-		for _, tb := range []*tab{presenter, follower, phone} {
+		for _, tb := range []*tab{presenter, student, phone} {
 			tb.reload()
 		}
 		judged()
 		const isNextVisible = `document.getElementById("turn-next").checkVisibility()`
-		want(t, "whether a student sees Next", eval[bool](follower, isNextVisible), false)
-		follower.press("r")
-		want(t, "whether a student sees Next who looks around", eval[bool](follower, isNextVisible), true)
-		follower.press("r")
+		want(t, "whether a student sees Next", eval[bool](student, isNextVisible), false)
+		student.press("r")
+		want(t, "whether a student sees Next who looks around", eval[bool](student, isNextVisible), true)
+		student.press("r")
 	})
 	c.part("in_a_challenge_everybody_plays_alone", func(t *testing.T) {
 		presenter.open(base + "/s/hdds-17458/challenge/two-answers")
 		presenter.click("[popovertarget=share]")
 		presenter.click("#class")
 		classroom = presenter.location()
-		follower.open(classroom)
+		student.open(classroom)
 		phone.open(c.line.base + "/open?link=" + path.Base(classroom))
 		presenter.awaits("both play", func() bool {
 			return presenter.text("#present-now") == "Everybody is working on their own. 0 of 2 are done."
 		})
 		for i, event := range strings.Split("a1 a1 a1 a1 a2 a2 a2 s2 f2 f2 f2 e2 e2 e2 a2", " ") {
-			follower.press(follower.attr(`.ev[data-event="`+event+`"]`, "data-number"))
-			follower.shows(strconv.Itoa(i + 1))
+			student.press(student.attr(`.ev[data-event="`+event+`"]`, "data-number"))
+			student.shows(strconv.Itoa(i + 1))
 		}
 		presenter.awaits("one is done", func() bool {
 			return presenter.text("#present-now") == "Everybody is working on their own. 1 of 2 are done."
 		})
 		phone.shows("0")
 	})
-	for _, tb := range []*tab{presenter, follower, phone} {
+	for _, tb := range []*tab{presenter, student, phone} {
 		axe(t, tb)
 		want(t, "the address of the page", path.Base(tb.location()), path.Base(classroom))
 	}

@@ -12,8 +12,8 @@ import (
 	"testing"
 )
 
-// TestFollowersGetTheOutlook lets a teacher leave the run, so that each step needs a new search.
-func TestFollowersGetTheOutlook(t *testing.T) {
+// TestStudentsGetTheOutlook lets a teacher leave the run, so that each step needs a new search.
+func TestStudentsGetTheOutlook(t *testing.T) {
 	t.Parallel()
 	teacher, classroom := startClass(t, at(startSearching(t), "e=a2.a2.a1"))
 	student := newTab(t, scriptOn)

@@ -125,9 +125,9 @@ func TestTeacherEndsTheClass(t *testing.T) {
 func TestClassStaysTogether(t *testing.T) {
 	t.Parallel()
 	base := startViz(t)
-	c := &class{t: t, presenter: newTab(t, scriptOn), follower: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
+	c := &class{t: t, presenter: newTab(t, scriptOn), laptop: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
 	teacher := c.presenter
-	follower := c.follower
+	student := c.laptop
 	phone := c.phone
 	everybody := c.everybody
 	goTo := c.goToChapter
@@ -137,7 +137,7 @@ func TestClassStaysTogether(t *testing.T) {
 	teacher.back()
 	teacher.click("#own-class a")
 	teacher.awaitsAddress(classroom)
-	follower.open(classroom)
+	student.open(classroom)
 	phone.size(390, 844)
 	phone.open(base + "/open?link=" + strings.ReplaceAll(strings.ToUpper(teacher.text("[popovertarget=invite] code")), " ", "+"))
 	everybody(`#view[data-chapter="is-back"]`)
@@ -145,14 +145,14 @@ func TestClassStaysTogether(t *testing.T) {
 	c.part("followers_mark_the_cells", func(t *testing.T) {
 		goTo("timing")
 		everybody("#marking")
-		follower.click("#mark-oldflushed")
+		student.click("#mark-oldflushed")
 		phone.click("#mark-oldevicted")
 		awaitText(teacher, "#present-now", "2 of 2 have voted")
 		want(t, "whether a count or a result is shown", teacher.exists(".votes, .trial:not(.untried)"), false)
 		teacher.click("#try-oldflushed")
 		everybody("#try-oldflushed.bad")
 		c.awaitVotes(".predict", "0 of 2, 1 of 2, 1 of 2, 0 of 2")
-		follower.wait("#mark-oldflushed[data-marked]")
+		student.wait("#mark-oldflushed[data-marked]")
 		teacher.click("#try-oldevicted")
 		everybody("#try-oldevicted.ok")
 		everybody("#try-oldflushed.bad")
@@ -172,21 +172,21 @@ func TestClassStaysTogether(t *testing.T) {
 		teacher.click("#onward")
 		everybody(".posed")
 		for i, event := range strings.Fields("a1 a2 a2 a2 a2") {
-			follower.press(follower.attr(`.ev[data-event="`+event+`"]`, "data-number"))
-			follower.shows(strconv.Itoa(8 + i))
+			student.press(student.attr(`.ev[data-event="`+event+`"]`, "data-number"))
+			student.shows(strconv.Itoa(8 + i))
 		}
-		follower.click("#way-back")
-		follower.shows("11")
-		follower.click("#go-back")
-		follower.shows("10")
-		follower.press(kb.ArrowLeft)
-		follower.shows("9")
+		student.click("#way-back")
+		student.shows("11")
+		student.click("#go-back")
+		student.shows("10")
+		student.press(kb.ArrowLeft)
+		student.shows("9")
 		teacher.click("#to-lesson")
 		everybody(`#view[data-chapter="summary"]`)
-		follower.reload()
-		follower.wait("html[data-live]")
+		student.reload()
+		student.wait("html[data-live]")
 		teacher.click("#onward")
-		follower.shows("9")
+		student.shows("9")
 	})
 	c.part("the_next_lesson", func(t *testing.T) {
 		teacher.click("[popovertarget=course]")
@@ -201,14 +201,14 @@ func TestClassStaysTogether(t *testing.T) {
 		everybody(`#view[data-chapter="side-by-side"]`)
 	})
 	c.goOnToOwnNotes(base)
-	for _, tb := range []*tab{teacher, follower, phone} {
+	for _, tb := range []*tab{teacher, student, phone} {
 		want(t, "the address of the page", path.Base(tb.location()), path.Base(classroom))
 	}
 }
 
 // everybody waits until each page of the class is connected and has an element.
 func (c *class) everybody(selector string) {
-	for _, tb := range []*tab{c.presenter, c.follower, c.phone} {
+	for _, tb := range []*tab{c.presenter, c.laptop, c.phone} {
 		tb.wait("html[data-live] " + selector)
 	}
 }
@@ -221,18 +221,18 @@ func (c *class) awaitVotes(selector, all string) {
 func TestClassVotesOnOrder(t *testing.T) {
 	t.Parallel()
 	teacher, classroom := startClass(t, common(t)+"/s/etcd-13766/walk/log")
-	c := &class{t: t, presenter: teacher, follower: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
-	follower := c.follower
+	c := &class{t: t, presenter: teacher, laptop: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
+	student := c.laptop
 	phone := c.phone
 	everybody := c.everybody
 	goTo := c.goToChapter
 	votes := c.awaitVotes
 	phone.size(390, 844)
-	openLive(follower, classroom)
+	openLive(student, classroom)
 	openLive(phone, classroom)
 	c.part("followers_vote_on_the_order", func(t *testing.T) {
 		goTo("ahead")
-		follower.click("#rival")
+		student.click("#rival")
 		phone.click("#rival")
 		awaitText(teacher, "#present-now", "2 of 2 have voted")
 		want(t, "whether a count is shown before the move", teacher.exists(".votes"), false)
@@ -255,9 +255,9 @@ func TestClassVotesOnOrder(t *testing.T) {
 		phone.click("#move")
 		awaitText(teacher, "#present-now", "2 of 2 have voted")
 		teacher.click("#move")
-		awaitText(follower, "#outcome", "Your vote was wrong.")
+		awaitText(student, "#outcome", "Your vote was wrong.")
 		awaitText(phone, "#outcome", "Your vote was right.")
-		want(t, "how often the result names the order", strings.Count(follower.text("#outcome"), "m2 commits first"), 1)
+		want(t, "how often the result names the order", strings.Count(student.text("#outcome"), "m2 commits first"), 1)
 		votes("#tally", "1 of 2, 1 of 2")
 		says(t, teacher, "#tally li", names[0])
 	})
@@ -281,7 +281,7 @@ func (c *class) goToChapter(name string) {
 // goOnToOwnNotes takes a class from a chapter to notes that the teacher writes, and to those of a link.
 func (c *class) goOnToOwnNotes(base string) {
 	teacher := c.presenter
-	follower := c.follower
+	student := c.laptop
 	phone := c.phone
 	everybody := c.everybody
 	c.part("the_teacher_s_own_notes", func(t *testing.T) {
@@ -301,10 +301,10 @@ func (c *class) goOnToOwnNotes(base string) {
 		teacher.click("[popovertarget=course]")
 		teacher.fill("#course-link input", base+sharedLink(t, "Theirs"))
 		teacher.click("#course-link button")
-		awaitText(follower, "#chapter", "Theirs")
+		awaitText(student, "#chapter", "Theirs")
 		teacher.click("[popovertarget=course]")
 		teacher.click("#course-drafts button")
-		awaitText(follower, "#chapter", "Mine")
+		awaitText(student, "#chapter", "Mine")
 	})
 }
 

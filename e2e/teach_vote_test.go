@@ -28,7 +28,7 @@ const voteQuestion = "which event"
 // openVote has the teacher open a vote, and waits until the students see it.
 func (c *class) openVote() {
 	c.presenter.click("#vote")
-	for _, tb := range []*tab{c.presenter, c.follower, c.phone} {
+	for _, tb := range []*tab{c.presenter, c.laptop, c.phone} {
 		awaitText(tb, "#verdict", voteQuestion)
 	}
 }
@@ -37,13 +37,13 @@ func (c *class) openVote() {
 func TestVoteGivesNothingAway(t *testing.T) {
 	t.Parallel()
 	teacher, classroom := startClass(t, at(common(t), "k=14&p=report"))
-	c := &class{t: t, presenter: teacher, follower: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
+	c := &class{t: t, presenter: teacher, laptop: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
 	c.phone.size(390, 844)
-	openLive(c.follower, classroom)
+	openLive(c.laptop, classroom)
 	openLive(c.phone, classroom)
 	wantHints := func(areShown bool) {
 		t.Helper()
-		for _, tb := range []*tab{teacher, c.follower, c.phone} {
+		for _, tb := range []*tab{teacher, c.laptop, c.phone} {
 			for name, selector := range hints {
 				if name == "the way ahead" && areShown {
 					want(t, "whether the page has the teacher's way ahead", tb.exists(selector), teacher.exists(selector))
@@ -56,8 +56,8 @@ func TestVoteGivesNothingAway(t *testing.T) {
 	const diagramTop = `document.querySelector(".stage").getBoundingClientRect().top`
 	top := eval[float64](teacher, diagramTop)
 	wantHints(true)
-	c.follower.click("#on-a2")
-	says(t, c.follower, "#along", "No vote is open")
+	c.laptop.click("#on-a2")
+	says(t, c.laptop, "#along", "No vote is open")
 
 	teacher.press(kb.ArrowLeft)
 	c.openVote()
@@ -65,14 +65,14 @@ func TestVoteGivesNothingAway(t *testing.T) {
 	teacher.press(kb.ArrowRight)
 	teacher.click("#on-a2") // it is the run's next event
 	c.all("14")
-	c.follower.click("#on-a2")
-	c.follower.press(kb.ArrowLeft + "r") // neither leaves the vote
+	c.laptop.click("#on-a2")
+	c.laptop.press(kb.ArrowLeft + "r") // neither leaves the vote
 	c.phone.click("#on-a2")
 	c.phone.reload()
 	teacher.reload()
 	awaitText(teacher, "#present-now", "2 of 2 have voted")
 	wantHints(false)
-	says(t, c.follower, "#why", "om1 evicts the delete marker")
+	says(t, c.laptop, "#why", "om1 evicts the delete marker")
 	want(t, "whether the phone folds places away", c.phone.exists(".stage .unfold:not(:checked)"), false)
 	want(t, "whether a count is shown", teacher.exists(".votes"), false)
 	want(t, "the top of the diagram", eval[float64](teacher, diagramTop), top)

@@ -19,12 +19,12 @@ import (
 func newClass(t *testing.T, address string) *class {
 	t.Helper()
 	teacher, classroom := startClass(t, address)
-	c := &class{t: t, presenter: teacher, follower: joinClass(t, classroom), phone: joinClass(t, classroom)}
+	c := &class{t: t, presenter: teacher, laptop: joinClass(t, classroom), phone: joinClass(t, classroom)}
 	c.phone.size(390, 844)
 	return c
 }
 
-func (c *class) tabs() []*tab { return []*tab{c.presenter, c.follower, c.phone} }
+func (c *class) tabs() []*tab { return []*tab{c.presenter, c.laptop, c.phone} }
 
 // spoilers are the parts of a step page that tell what later steps do, or which event is the answer.
 var spoilers = map[string]string{
@@ -79,18 +79,18 @@ func TestClassSeesNoSpoilers(t *testing.T) {
 
 	c := newClass(t, link)
 	c.presenter.size(1920, 1080)
-	c.follower.size(1920, 1080)
+	c.laptop.size(1920, 1080)
 	for _, tb := range c.tabs() {
 		wantShown("the class", tb, "", false)
 	}
 	const look = `(style => style.borderColor + style.backgroundColor + style.boxShadow)(getComputedStyle(document.getElementById(%q)))`
-	want(t, "the look of the answer", eval[string](c.follower, fmt.Sprintf(look, "on-a2")), eval[string](c.follower, fmt.Sprintf(look, "on-s2")))
-	eval[bool](c.follower, `(document.getElementById("on-a2").focus(), true)`)
-	want(t, "what a screen reader says of the answer", c.follower.heard().focus, "link Apply 4")
+	want(t, "the look of the answer", eval[string](c.laptop, fmt.Sprintf(look, "on-a2")), eval[string](c.laptop, fmt.Sprintf(look, "on-s2")))
+	eval[bool](c.laptop, `(document.getElementById("on-a2").focus(), true)`)
+	want(t, "what a screen reader says of the answer", c.laptop.heard().focus, "link Apply 4")
 
-	c.follower.press("r")
-	wantShown("a student who looks around", c.follower, all, true)
-	c.follower.press("r")
+	c.laptop.press("r")
+	wantShown("a student who looks around", c.laptop, all, true)
+	c.laptop.press("r")
 	c.openVote()
 	c.presenter.click("#vote")
 	c.presenter.wait("#vote-result")
@@ -143,7 +143,7 @@ func (c *class) holdVote(onLaptop, onPhone string) (question string) {
 	for _, tb := range c.tabs() {
 		want(c.t, "whether "+question+" is cut", eval[bool](tb, isResultCut), false)
 	}
-	castVote(c.follower, onLaptop)
+	castVote(c.laptop, onLaptop)
 	castVote(c.phone, onPhone)
 	awaitText(c.presenter, "#present-now", "2 of 2 have voted")
 	c.presenter.click("#vote")
@@ -164,7 +164,7 @@ func (c *class) checkVoteWithAnswer() {
 	for _, code := range offeredEvents(c.presenter) {
 		question := c.holdVote(answers[0], code)
 		want(c.t, "whether "+question+" names a property", strings.Contains(question, "violates “"), true)
-		awaitText(c.follower, "#vote-result", "Right.")
+		awaitText(c.laptop, "#vote-result", "Right.")
 		if slices.Contains(answers, code) {
 			awaitText(c.phone, "#vote-result", "Right.")
 		} else {
@@ -179,7 +179,7 @@ func (c *class) checkVoteWithoutAnswer() {
 	events := offeredEvents(c.presenter)
 	question := c.holdVote(events[0], events[len(events)-1])
 	want(c.t, "the question", question, "Vote: which event shall we try?")
-	for _, student := range []*tab{c.follower, c.phone} {
+	for _, student := range []*tab{c.laptop, c.phone} {
 		says(c.t, student, "#vote-result", "tied with 1 of 2 votes each", "Your choice: ")
 	}
 }
@@ -231,10 +231,10 @@ func TestVoteOnAnOpenedGraph(t *testing.T) {
 	c.presenter.click("#go-forward")
 	c.all("6")
 	want(t, "whether a vote on one event can be opened", c.presenter.exists("#vote:enabled"), false)
-	want(t, "whether the timeline shows the violation ahead", isSeen(c.follower, failureMarks), false)
+	want(t, "whether the timeline shows the violation ahead", isSeen(c.laptop, failureMarks), false)
 	c.presenter.click("#go-forward")
 	c.all("7")
-	want(t, "whether the timeline shows the violation", isSeen(c.follower, failureMarks), true)
+	want(t, "whether the timeline shows the violation", isSeen(c.laptop, failureMarks), true)
 }
 
 // Release 0.20 has stored three classes, each with an open vote. Their end was then moved far ahead.

@@ -26,9 +26,9 @@ const isResultCut = `(box => box.scrollHeight > box.clientHeight)(document.query
 func TestRevealedVoteStatesItsResult(t *testing.T) {
 	t.Parallel()
 	teacher, classroom := startClass(t, at(common(t), "k=14&p=report"))
-	c := &class{t: t, presenter: teacher, follower: joinClass(t, classroom), phone: joinClass(t, classroom)}
+	c := &class{t: t, presenter: teacher, laptop: joinClass(t, classroom), phone: joinClass(t, classroom)}
 	c.phone.size(390, 844)
-	students := []*tab{c.follower, c.phone, joinClass(t, classroom)}
+	students := []*tab{c.laptop, c.phone, joinClass(t, classroom)}
 	const answer = "The answer is “om2 applies entry 4"
 	const caption = "om2 mistakes its delete marker"
 	for _, round := range []struct {
@@ -145,7 +145,7 @@ func TestRevealedVoteStatesItsResult(t *testing.T) {
 	}
 	teacher.click("#go-forward")
 	c.all("14")
-	for _, tb := range []*tab{teacher, c.follower} {
+	for _, tb := range []*tab{teacher, c.laptop} {
 		want(t, "whether the next step shows a result", tb.exists("#vote-result, .votes, .won"), false)
 	}
 }

@@ -104,7 +104,7 @@ type weak[S comparable] struct{ *compiled[S] }
 
 func (m weak[S]) Space(start State, limits Limits) Space {
 	s := m.compiled.Space(start, limits).(*space[S])
-	type firstByte struct{ value, _ uint8 }
+	type firstByte struct{ Hashed, _ uint8 }
 	s.hash = stateset.Hasher[S](stateset.NewHasher[firstByte]())
 	s.found = stateset.New[S]()
 	first := start.(S)

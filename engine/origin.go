@@ -11,8 +11,8 @@ const (
 	OriginGraph               // the states and transitions that a model checker has dumped
 )
 
-// HasRules reports whether scenarios of this origin have properties that judge every state.
-func (o Origin) HasRules() bool { return o == OriginModel || o == OriginTrace }
+// HasProperties reports whether scenarios of this origin have properties that judge every state.
+func (o Origin) HasProperties() bool { return o == OriginModel || o == OriginTrace }
 
 // CanBranch reports whether scenarios of this origin know more than one order of events.
 func (o Origin) CanBranch() bool { return o == OriginModel || o == OriginGraph }

@@ -151,7 +151,7 @@ func TestUnsearched(t *testing.T) {
 }
 
 // The title of a preset may say "every" or "never" only if a stored search shows that for all schedules.
-func TestPresetsPromise(t *testing.T) {
+func TestPresetTitlesAreProved(t *testing.T) {
 	searched := map[string]string{ // what is kept of a search for it
 		"hdds-17458 limit-paused":  "wait-paused | progress broken",
 		"hdds-16832 pending-write": "shipped-crash | one-failure-tolerated broken",

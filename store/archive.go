@@ -18,8 +18,8 @@ func zipFiles(ctx context.Context, files []File, now time.Time) ([]byte, error) 
 	var b bytes.Buffer
 	z := zip.NewWriter(&b)
 	for _, f := range files {
-		if len(f.Content) > MaxFile {
-			return nil, fmt.Errorf("%s has more than %d MiB", f.Name, MaxFile>>20)
+		if len(f.Content) > maxFile {
+			return nil, fmt.Errorf("%s has more than %d MiB", f.Name, maxFile>>20)
 		}
 		w, err := z.CreateHeader(&zip.FileHeader{Name: f.Name, Method: zip.Deflate, Modified: now})
 		if err != nil {
@@ -70,7 +70,7 @@ func readArchive(packed []byte, read func(f *zip.File, content io.Reader) error)
 		return nil, fmt.Errorf("%w: %w", errDamagedArchive, err)
 	}
 	for _, f := range z.File {
-		if f.UncompressedSize64 > MaxFile { // the reader of a file stops at this size
+		if f.UncompressedSize64 > maxFile { // the reader of a file stops at this size
 			return nil, fmt.Errorf("%w: it is longer than any file that is stored", errDamagedArchive)
 		}
 		content, err := f.Open()

@@ -12,7 +12,7 @@ import (
 
 // Limits of the files that a store keeps.
 const (
-	MaxFile  = 64 << 20 // bytes of all files together, compressed
+	maxFile  = 64 << 20 // bytes of all files together, compressed
 	MaxFiles = 1 << 30  // bytes of all together, as they are kept
 )
 

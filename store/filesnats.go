@@ -19,7 +19,7 @@ const (
 	// transferTimeout is how long a file may take to or from NATS.
 	transferTimeout = 60 * time.Second
 	// objectBytes is what the object store reserves in NATS.
-	objectBytes = MaxFiles + MaxFile
+	objectBytes = MaxFiles + maxFile
 )
 
 // natsArchives is an archiveStore in an object store of NATS, so that every server has the files.

@@ -16,7 +16,7 @@ import (
 	"interleave/engine/address"
 )
 
-// Limits of a link's title and note, in characters. The limit of its address is address.MaxLength.
+// Limits of a link's title and note, in characters. The limit of its address is address.maxLength.
 const (
 	MaxTitle = 100
 	MaxNote  = 1000

@@ -130,9 +130,9 @@ func takeScreenshots(b *browser) map[string]image.Image {
 	t.waitForElement("#marking")
 	marks := []string{"#mark-oldearly", "#mark-oldearly", "#mark-oldflushed"}
 	for _, mark := range marks {
-		follower := b.newTab()
-		follower.openPage(t.evalString("location.pathname"), liveViewSelector+" #marking")
-		follower.click(mark)
+		student := b.newTab()
+		student.openPage(t.evalString("location.pathname"), liveViewSelector+" #marking")
+		student.click(mark)
 	}
 	t.waitUntilTrue(fmt.Sprintf("%s.textContent.startsWith('%d of')", querySelectorJS("#present-now"), len(marks)))
 	t.click("#try-oldflushed")

@@ -53,7 +53,7 @@ type ExtendedRun struct {
 	Schedule engine.Schedule // the events of Trace
 	Own      int             // the number of the run's own steps, before the tail
 	Stop     Stop            // why the tail ends
-	End      Outcome         // while IsPending, Open may still turn into Failed or Healed
+	End      Outcome         // while isPending, Open may still turn into Failed or Healed
 	Marks    Landmarks
 	// IsPending is true if [ExtendedRun.Search] has something to add.
 	IsPending bool
@@ -113,7 +113,7 @@ func Extend(replay Replayer, setup engine.Setup, schedule engine.Schedule) *Exte
 }
 
 // complete finishes a new extended run, and returns it. It compares the run with other versions, compares the
-// replicas, and sets End and IsPending.
+// replicas, and sets End and isPending.
 func (f *ExtendedRun) complete(replay Replayer) *ExtendedRun {
 	f.awaited = resultOrZero(func() wait { return f.findAwaited(replay) })
 	f.markImpossibleInEveryVersion(replay)

@@ -98,7 +98,7 @@ func (c *resultCache) extendPreset(setup engine.Setup, schedule engine.Schedule)
 }
 
 // ensureDecidedSteps asks the [Source] to run [ExtendedRun.Search] on a's extended run, if the extended run is still pending. If
-// the source declines, [Result.IsPending] becomes true. It returns a.
+// the source declines, [Result.isPending] becomes true. It returns a.
 func (a *Result) ensureDecidedSteps() *Result {
 	if a.Extended != nil && a.Extended.IsPending {
 		a.Extended = a.source.Decide(a.Extended)

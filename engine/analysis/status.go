@@ -39,8 +39,8 @@ func (r *Run) Status() Status {
 // IsChecked reports whether t is checked against at least one property that a run could violate. It is
 // false if s comes from a file without properties, or has only properties about what must be possible.
 func IsChecked(s *engine.Scenario, t engine.Trace) bool {
-	canBreak := func(v engine.Verdict) bool { return v.Kind != engine.KindReachable }
-	return s.Origin.HasRules() && slices.ContainsFunc(t.Steps[0].Verdicts, canBreak)
+	canViolate := func(v engine.Verdict) bool { return v.Kind != engine.KindReachable }
+	return s.Origin.HasProperties() && slices.ContainsFunc(t.Steps[0].Verdicts, canViolate)
 }
 
 // unnamedProperty is the title of the property of a trace that does not name what it violates.

@@ -8,8 +8,8 @@ import (
 
 // Limits of the steps that a saved walkthrough plays: before one note, and before all of them.
 const (
-	maxWaySteps  = 100
-	maxPageSteps = 400
+	maxLeadInSteps = 100
+	maxPageSteps   = 400
 )
 
 // notesPage is a walkthrough as one page that plays without a server.
@@ -30,13 +30,13 @@ func (w walkthrough) formatHTML() string {
 	for i, n := range w.judgedNotes {
 		from := n.State.Step
 		if i > 0 {
-			from = max(n.from, from-min(left, maxWaySteps))
+			from = max(n.from, from-min(left, maxLeadInSteps))
 		}
-		way, waySigns := drawStepsBeforeNote(texts, n, from)
-		left -= len(way.Steps)
-		signs |= waySigns | n.Frame.signs
+		leadIn, leadInSigns := drawStepsBeforeNote(texts, n, from)
+		left -= len(leadIn.Steps)
+		signs |= leadInSigns | n.Frame.signs
 		p.notes = append(p.notes, n)
-		p.data.Runs = append(p.data.Runs, way)
+		p.data.Runs = append(p.data.Runs, leadIn)
 	}
 	p.legend = signs.Legend()
 	if s.FromFile() {
@@ -47,17 +47,17 @@ func (w walkthrough) formatHTML() string {
 
 // drawStepsBeforeNote draws the steps that lead to a note, beginning at from. The note's own step is left out. It
 // also returns the signs that the steps use.
-func drawStepsBeforeNote(t *textTable, n judgedNote, from int) (way encodedRun, signs diagram.Signs) {
-	way = encodedRun{Steps: []encodedStep{}}
+func drawStepsBeforeNote(t *textTable, n judgedNote, from int) (leadIn encodedRun, signs diagram.Signs) {
+	leadIn = encodedRun{Steps: []encodedStep{}}
 	spliceHeadline := t.newSplicer(markupPieces)
 	spliceDiagram := t.newSplicer(markupPieces)
 	for step := range t.out.steps(from, n.State.Step-1) {
 		f := n.drawFrame(n.id, step)
-		way.Steps = append(way.Steps, encodedStep{
+		leadIn.Steps = append(leadIn.Steps, encodedStep{
 			Headline: spliceHeadline(f.renderBanner(n.id + "verdict")),
 			Diagram:  spliceDiagram(renderString(f.Diagram)),
 		})
 		signs |= f.signs
 	}
-	return way, signs
+	return leadIn, signs
 }

@@ -34,9 +34,9 @@ type Written struct {
 	Log       logs.Log
 }
 
-// MostLogs is the largest number of logs that a run can explain. The audit log of a component
+// mostLogs is the largest number of logs that a run can explain. The audit log of a component
 // counts as one more.
-const MostLogs = 8
+const mostLogs = 8
 
 // CanMatch returns an error unless the anchors of a scenario describe log lines.
 func CanMatch(s *engine.Scenario) error {
@@ -84,8 +84,8 @@ func (l *Lines) prepareForSearch(words *vocabulary, about []string) error {
 	}
 	l.plays = l.mapNodesToComponents()
 	l.buildTracks(words)
-	if len(l.tracks) > MostLogs {
-		return fmt.Errorf("these are %d logs: give at most %d", len(l.tracks), MostLogs)
+	if len(l.tracks) > mostLogs {
+		return fmt.Errorf("these are %d logs: give at most %d", len(l.tracks), mostLogs)
 	}
 	return nil
 }

@@ -36,13 +36,13 @@ func (l *Lines) Notes() []string {
 		}
 	}
 	for _, c := range l.choices {
-		all = append(all, c.Sentence())
+		all = append(all, c.sentence())
 	}
 	return all
 }
 
-// Sentence says what is read, and what else there is.
-func (c Choice) Sentence() string {
+// sentence says what is read, and what else there is.
+func (c Choice) sentence() string {
 	const most = 6
 	var read, others []string
 	for _, s := range c.Values {

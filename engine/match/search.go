@@ -10,7 +10,7 @@ import (
 )
 
 // positions holds for each track the number of lines that are explained or set aside.
-type positions [MostLogs]uint8
+type positions [mostLogs]uint8
 
 // place is a node of the search: a state of the model, how far each log is read, and which values
 // have been mapped.
@@ -38,7 +38,7 @@ const never = math.MaxInt32
 // number of lines form a layer, and only the cheapest places of each layer are expanded. So the search always
 // reaches the end of the logs.
 //
-// Outside the beam it follows only its guides, such as the presets. They know long sequences of events that log
+// Outside the beam it follows only known runs, such as the presets. They know long sequences of events that log
 // nothing.
 type search struct {
 	*Lines
@@ -86,7 +86,7 @@ const (
 )
 
 // runBeamSearch searches layer by layer. It expands about effort places in total, and beyond that only places
-// that lie on a guide schedule.
+// that lie on a known run.
 func (s *search) runBeamSearch(ctx context.Context, effort int, limits Limits) {
 	s.recordEndIfCheapest(s.recordPathToPlace(place{}, -1, 0, 0))
 	for n := range s.layers {

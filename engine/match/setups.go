@@ -80,7 +80,7 @@ type setupContest struct {
 type contestant struct {
 	setup     engine.Setup
 	order     int // of two equally good ones, the lower wins
-	guides    []engine.Schedule
+	knownRuns []engine.Schedule
 	cost, cut int32 // from its last search: the best cost found, and the least cost left unexpanded
 	searched  bool
 }
@@ -152,7 +152,7 @@ func (l *Lines) newContestants(setups []engine.Setup) []*contestant {
 		e := &contestant{setup: u, cost: never}
 		for _, p := range l.scenario.Presets {
 			if setup, schedule, err := l.scenario.Preset(p.Name); err == nil && setup == u {
-				e.guides = append(e.guides, schedule)
+				e.knownRuns = append(e.knownRuns, schedule)
 			}
 		}
 		if slices.ContainsFunc(l.scenario.Switches, func(sw engine.Switch) bool { return sw.Version && u.Get(sw.Key) != sw.Choices[0].Key }) {
@@ -185,8 +185,8 @@ func (c *setupContest) searchSetup(ctx context.Context, e *contestant, effort in
 		ceiling = c.best.cost
 	}
 	s := c.newSearch(e.setup, ceiling)
-	for _, schedule := range e.guides {
-		s.states.addGuideSchedule(schedule)
+	for _, schedule := range e.knownRuns {
+		s.states.addKnownRun(schedule)
 	}
 	s.runBeamSearch(ctx, effort, c.limits)
 	e.cost = s.cost
@@ -214,7 +214,7 @@ func (c *setupContest) findRunWithFailureLines(ctx context.Context) (open int) {
 			s.runBeamSearch(ctx, effort, c.limits)
 			left -= s.expanded + 1
 			if s.cost == 0 {
-				e.guides = []engine.Schedule{s.scheduleOfPath(s.pathTo(s.ends[0]))}
+				e.knownRuns = []engine.Schedule{s.scheduleOfPath(s.pathTo(s.ends[0]))}
 				c.searchSetup(ctx, e, firstEffort*growth)
 				return len(field)
 			}

@@ -87,9 +87,9 @@ func (s *stateTable) takeStep(n int32, event int) step {
 	return one
 }
 
-// addGuideSchedule records the steps of a schedule as those that a search follows beyond its beam.
+// addKnownRun records the steps of a schedule as those that a search follows beyond its beam.
 // All its events must be able to happen.
-func (s *stateTable) addGuideSchedule(schedule engine.Schedule) {
+func (s *stateTable) addKnownRun(schedule engine.Schedule) {
 	var n int32
 	for _, name := range schedule {
 		event, _ := s.machine.Find(string(name))

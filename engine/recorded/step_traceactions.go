@@ -17,7 +17,7 @@ type edgeEnds struct{ from, to int }
 
 // findTraceActions returns the action of each step of a trace that has a name. way is the trace, located in v. It
 // returns nil if the graph has labels.
-func (a *graphSet) findTraceActions(v *version, t *read.Run, way []graphStep) map[edgeEnds]trace.Action {
+func (a *graphSet) findTraceActions(v *version, t *read.Run, path []graphStep) map[edgeEnds]trace.Action {
 	if !v.Graph.Unlabelled || !v.sharesVariable(t) {
 		return nil
 	}
@@ -25,7 +25,7 @@ func (a *graphSet) findTraceActions(v *version, t *read.Run, way []graphStep) ma
 	actions := map[edgeEnds]trace.Action{}
 	for i := range t.StepCount() {
 		next, action, _ := t.Successor(i)
-		edge := edgeEnds{way[i].to, way[i+1].to}
+		edge := edgeEnds{path[i].to, path[i+1].to}
 		if trace.OwnName(action) != "" && !groups[action.Name] && !a.isGuess(v, edge, t.VarsAt(next)) {
 			actions[edge] = action
 		}

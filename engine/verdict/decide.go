@@ -33,7 +33,7 @@ const (
 	inconclusiveLabel = "inconclusive"
 
 	RecoversLabel  = "fails, then recovers"
-	NoFailureLabel = "no failure in this run"
+	noFailureLabel = "no failure in this run"
 	LuckyLabel     = "passes; another run fails"
 )
 
@@ -162,7 +162,7 @@ func passingLabel(b Box) string {
 	case c.Kind == analysis.RunAvoidsBug || c.Achieved != "":
 		return cmp.Or(b.Of.Summarize(b.Of.Extended.Trace.Len()).Outcome, "avoids the failure")
 	case c.Kind == analysis.RunPasses || c.Caveat != 0:
-		return NoFailureLabel
+		return noFailureLabel
 	case c.MayStall:
 		return "this bug cannot happen"
 	}

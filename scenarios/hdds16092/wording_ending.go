@@ -16,11 +16,11 @@ func newEnding(setup engine.Setup) engine.Ending {
 	n := narrator{newModel(setup)}
 	patch := kit.TextIf(func(at engine.Moment) bool { return culpritOM(at) >= 0 },
 		"A Ratis snapshot writes only a higher index, under a lock that keeps flushes out. It does not repair an index that is too low already.")
-	withLowIndexCause := func(r engine.RuleEnding, violated, threat string) engine.RuleEnding {
+	withLowIndexCause := func(r engine.RuleEnding, violation, threat string) engine.RuleEnding {
 		r.Cause = n.lowIndexCause
 		r.Held = n.timingText
 		r.Patch = patch
-		r.Broken = culpritText(violated)
+		r.Broken = culpritText(violation)
 		r.Threat = threatText(threat)
 		return r
 	}

@@ -42,9 +42,9 @@ func TestGapIsShown(t *testing.T) {
 	}
 }
 
-// TestTitlesSayAllThatRulesDemand uses a run in which d3 never gets a chunk, although d1 and d2 are
+// TestTitlesSayAllThatPropertiesRequire uses a run in which d3 never gets a chunk, although d1 and d2 are
 // complete and SCM would close them. Each property that is violated there must demand the chunk in its title.
-func TestTitlesSayAllThatRulesDemand(t *testing.T) {
+func TestTitlesSayAllThatPropertiesRequire(t *testing.T) {
 	s := hdds16810.Scenario()
 	setup, err := s.Setup("cap-b")
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// claimRule describes a property that a false claim violates.
-func (n narrator) claimRule(name, label, risk string) engine.RuleEnding {
+// claimEnding describes a property that a false claim violates.
+func (n narrator) claimEnding(name, label, risk string) engine.RuleEnding {
 	r := engine.RuleEnding{
 		Name:     name,
 		IsAnswer: name == "no-read-of-hole",

@@ -17,11 +17,11 @@ func ending(u engine.Setup) engine.Ending {
 	return engine.Ending{
 		Synopsis: n.synopsis,
 		Rules: []engine.RuleEnding{
-			n.claimRule("bcsid-held", "false BCSID", "a replica can claim too much"),
-			n.claimRule("bcsid-good", "false BCSID", "a replica can claim too much"),
-			n.claimRule("closed-complete", "hole closed", "SCM can close a bad replica"),
-			n.claimRule("source-complete", "hole copied", "SCM can copy a bad replica"),
-			n.claimRule("no-read-of-hole", "hole read", "a read can miss a chunk"),
+			n.claimEnding("bcsid-held", "false BCSID", "a replica can claim too much"),
+			n.claimEnding("bcsid-good", "false BCSID", "a replica can claim too much"),
+			n.claimEnding("closed-complete", "hole closed", "SCM can close a bad replica"),
+			n.claimEnding("source-complete", "hole copied", "SCM can copy a bad replica"),
+			n.claimEnding("no-read-of-hole", "hole read", "a read can miss a chunk"),
 			// The first violated property is reported. "closable" and "data-converges" may be violated only because
 			// the run has no reconcile command left, so this one comes before them.
 			{Name: "bcsid-converges", Label: "stays behind", Risk: "a replica can get stuck",

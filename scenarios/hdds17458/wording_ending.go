@@ -59,7 +59,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Effect: n.divergenceEffect,
 				Patch:  patch,
 			},
-			n.progressRuleEnding(),
+			n.progressEnding(),
 			{
 				Name:    "log-function",
 				IsCause: true,
@@ -292,8 +292,8 @@ func (n narrator) describeStall(at engine.Moment) (violation, cause, effect stri
 	return "DeleteBucket never enters the log", cause, "No OM gets that DeleteBucket until a leader has flushed DeleteSnapshot."
 }
 
-// progressRuleEnding returns the texts for the property that every DeleteBucket returns.
-func (n narrator) progressRuleEnding() engine.RuleEnding {
+// progressEnding returns the texts for the property that every DeleteBucket returns.
+func (n narrator) progressEnding() engine.RuleEnding {
 	return engine.RuleEnding{
 		Name:   "progress",
 		Label:  "no answer",

@@ -18,8 +18,8 @@ func (n narrator) summarize(at engine.Moment) engine.Synopsis {
 	case "no-false-delete":
 		return engine.Synopsis{Outcome: "snapshot orphaned", Impact: "The snapshot is left without its bucket."}
 	case "progress":
-		violated, cause, effect := n.describeStall(at)
-		return engine.Synopsis{Outcome: "DeleteBucket hangs", Failure: violated, Why: cause, Impact: effect,
+		violation, cause, effect := n.describeStall(at)
+		return engine.Synopsis{Outcome: "DeleteBucket hangs", Failure: violation, Why: cause, Impact: effect,
 			Patch: kit.Only(n.knownLimitPreset(at) != "", "wait for the flush, however long that takes.")}
 	case "no-termination", "state-agreement":
 		if !n.noOMTerminated(at) {

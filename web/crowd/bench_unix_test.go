@@ -24,11 +24,11 @@ import (
 // BenchmarkClassroom is a step that all students have, beside the least that it can take. The
 // time in which everybody comes in is left out of the processor's.
 func BenchmarkClassroom(b *testing.B) {
-	for _, c := range []struct{ classrooms, followers int }{{1, 1000}, {1, 5000}, {200, 30}} {
+	for _, c := range []struct{ classrooms, students int }{{1, 1000}, {1, 5000}, {200, 30}} {
 		size := 8500 // of a step, until the classroom says it
 		measure := func(name string, serve func(testing.TB) string) {
-			b.Run(fmt.Sprintf("%dx%d/%s", c.classrooms, c.followers, name), func(b *testing.B) {
-				plan := crowd.Plan{Server: serve(b), Classrooms: c.classrooms, Followers: c.followers, For: 1, Steps: steps(b)}
+			b.Run(fmt.Sprintf("%dx%d/%s", c.classrooms, c.students, name), func(b *testing.B) {
+				plan := crowd.Plan{Server: serve(b), Classrooms: c.classrooms, Students: c.students, For: 1, Steps: steps(b)}
 				for b.Loop() {
 					entered, _ := run(b, plan)
 					plan.For = 10 * time.Second // a first step takes longer

@@ -40,13 +40,13 @@ type classroom struct {
 	presenterNumber int    // number of the presenter among all visitors
 	path            string // path of the classroom's page
 	cookie          string // the presenter's cookie
-	followers       []follower
+	students        []student
 	reading         *errgroup.Group
 
-	currentStep      atomic.Pointer[presentedStep]
-	waitingFollowers atomic.Int64  // students who have not received the current step
-	allReceived      chan struct{} // gets a value when the last one has received it
-	steps            int
+	currentStep     atomic.Pointer[presentedStep]
+	waitingStudents atomic.Int64  // students who have not received the current step
+	allReceived     chan struct{} // gets a value when the last one has received it
+	steps           int
 }
 
 // presentedStep records when the presenter went to a step, and how to recognize its messages.
@@ -55,8 +55,8 @@ type presentedStep struct {
 	mark  []byte // occurs in the first line of the step's messages
 }
 
-// follower records the delays and the bytes of the steps that one student has received.
-type follower struct {
+// student records the delays and the bytes of the steps that one student has received.
+type student struct {
 	delays []time.Duration
 	bytes  int64
 }
@@ -109,7 +109,7 @@ func newClassroom(p Plan, first int, reading *errgroup.Group) (*classroom, error
 		presenterNumber: first,
 		path:            a.Header.Get("Location"),
 		cookie:          c.Name + "=" + c.Value,
-		followers:       make([]follower, p.Followers),
+		students:        make([]student, p.Students),
 		reading:         reading,
 		allReceived:     make(chan struct{}, 1),
 	}, nil
@@ -117,7 +117,7 @@ func newClassroom(p Plan, first int, reading *errgroup.Group) (*classroom, error
 
 // openSocket opens the socket of a page, and reads it in the background until the measurement ends. If f is nil, it
 // opens the presenter's socket.
-func (r *classroom) openSocket(ctx context.Context, visitor int, f *follower) (*live.Conn, error) {
+func (r *classroom) openSocket(ctx context.Context, visitor int, f *student) (*live.Conn, error) {
 	at := *r.server
 	at.Path = r.path + "/ws"
 	at.RawQuery = "seen=1"
@@ -147,12 +147,12 @@ func (r *classroom) openSocket(ctx context.Context, visitor int, f *follower) (*
 			n, _ := io.ReadFull(message, begin)
 			rest, err := io.Copy(io.Discard, message)
 			now := r.currentStep.Load()
-			isNewForFollower := err == nil && f != nil && now != counted
-			if isNewForFollower && bytes.Contains(begin[:n], now.mark) {
+			isNewForStudent := err == nil && f != nil && now != counted
+			if isNewForStudent && bytes.Contains(begin[:n], now.mark) {
 				counted = now
 				f.delays = append(f.delays, time.Since(now.since))
 				f.bytes += int64(n) + rest
-				if r.waitingFollowers.Add(-1) == 0 {
+				if r.waitingStudents.Add(-1) == 0 {
 					r.allReceived <- struct{}{}
 				}
 			}
@@ -185,7 +185,7 @@ func (r *classroom) presentUntil(ctx context.Context, p Plan, until time.Time) e
 // showStepAndWait sends an address as the presenter, and waits until every student has received
 // it.
 func (r *classroom) showStepAndWait(ctx context.Context, c *live.Conn, revision int, address string) error {
-	r.waitingFollowers.Store(int64(len(r.followers)))
+	r.waitingStudents.Store(int64(len(r.students)))
 	r.currentStep.Store(&presentedStep{time.Now(), fmt.Appendf(nil, `"room":{"revision":%d}`, revision+1)})
 	if err := c.Write(ctx, live.Text, fmt.Appendf(nil, `{"room":{"seen":%d,"step":%q}}`, revision, address)); err != nil {
 		return fmt.Errorf("the presenter of %s is out: %w", r.path, err)
@@ -197,7 +197,7 @@ func (r *classroom) showStepAndWait(ctx context.Context, c *live.Conn, revision 
 	case <-ctx.Done():
 		return ctx.Err()
 	case <-time.After(deliveryTimeout):
-		waiting := r.waitingFollowers.Load()
-		return fmt.Errorf("after %v %d of %d followers of %s do not have a step", deliveryTimeout, waiting, len(r.followers), r.path)
+		waiting := r.waitingStudents.Load()
+		return fmt.Errorf("after %v %d of %d followers of %s do not have a step", deliveryTimeout, waiting, len(r.students), r.path)
 	}
 }

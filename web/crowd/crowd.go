@@ -13,15 +13,15 @@ import (
 
 // Limits of a plan.
 const (
-	MostFollowers = 10_000 // in all classrooms together
-	Longest       = time.Minute
+	MostStudents = 10_000 // in all classrooms together
+	Longest      = time.Minute
 )
 
 // Plan describes the load to put on a server.
 type Plan struct {
 	Server     string        // its address, http://127.0.0.1:8080/
 	Classrooms int           // number of classrooms, which step concurrently
-	Followers  int           // number of students in each classroom
+	Students   int           // number of students in each classroom
 	For        time.Duration // how long the presenters step
 	Every      time.Duration // between two steps of a classroom, at least; the slowest student may need longer
 	Steps      []string      // addresses that presenters go through, "/s/…", again and again
@@ -69,7 +69,7 @@ func Run(ctx context.Context, p Plan) (r Result, err error) {
 	}
 	for _, classroom := range classrooms {
 		r.Steps += classroom.steps
-		for _, f := range classroom.followers {
+		for _, f := range classroom.students {
 			r.Deliveries += len(f.delays)
 			r.Bytes += f.bytes
 			r.delays = append(r.delays, f.delays...)
@@ -86,15 +86,15 @@ func createAndJoinClassrooms(ctx context.Context, p Plan, reading *errgroup.Grou
 	coming.SetLimit(64)
 	var classrooms []*classroom
 	for n := range p.Classrooms {
-		r, err := newClassroom(p, n*(p.Followers+1), reading)
+		r, err := newClassroom(p, n*(p.Students+1), reading)
 		if err != nil {
 			_ = coming.Wait() // its error has the same cause
 			return nil, err
 		}
 		classrooms = append(classrooms, r)
-		for i := range r.followers {
+		for i := range r.students {
 			coming.Go(func() error {
-				_, err := r.openSocket(ctx, i+1, &r.followers[i])
+				_, err := r.openSocket(ctx, i+1, &r.students[i])
 				return err
 			})
 		}

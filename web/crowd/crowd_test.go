@@ -59,7 +59,7 @@ func TestRun(t *testing.T) {
 		plan := crowd.Plan{
 			Server:     classrooms(t, 0),
 			Classrooms: 6,
-			Followers:  20,
+			Students:   20,
 			For:        300 * time.Millisecond,
 			Every:      10 * time.Millisecond,
 			Steps:      steps(t),
@@ -92,7 +92,7 @@ func TestRun(t *testing.T) {
 		}
 	})
 	t.Run("full", func(t *testing.T) {
-		plan := crowd.Plan{Server: classrooms(t, 40), Classrooms: 1, Followers: 50, For: time.Second, Steps: steps(t)}
+		plan := crowd.Plan{Server: classrooms(t, 40), Classrooms: 1, Students: 50, For: time.Second, Steps: steps(t)}
 		if _, err := crowd.Run(t.Context(), plan); !errors.Is(err, crowd.ErrFull) {
 			t.Errorf("the crowd says %v, want %v", err, crowd.ErrFull)
 		}

@@ -10,7 +10,9 @@ func TestLargeOutputsShowOneRun(t *testing.T) { testOutputsShowOneRun(t, otherCa
 
 func TestLargeLinksOfTheAnswerOpen(t *testing.T) { testLinksOfTheAnswerOpen(t, otherCases) }
 
-func TestLargeNextKeepsToTheWay(t *testing.T) { testNextKeepsToTheWay(t, otherCases) }
+func TestLargeNextKeepsToTheCounterexample(t *testing.T) {
+	testNextKeepsToTheCounterexample(t, otherCases)
+}
 
 func TestLargeEveryControlLeads(t *testing.T) { testEveryControlLeads(t, otherCases) }
 

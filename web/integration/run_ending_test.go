@@ -149,10 +149,10 @@ func TestOutlookStandsInOnePlace(t *testing.T) {
 	}
 }
 
-// TestNextKeepsToTheWay presses Next as a reader without JavaScript does, in the setup of each report's run.
-func TestNextKeepsToTheWay(t *testing.T) { testNextKeepsToTheWay(t, firstCase) }
+// TestNextKeepsToTheCounterexample presses Next as a reader without JavaScript does, in the setup of each report's run.
+func TestNextKeepsToTheCounterexample(t *testing.T) { testNextKeepsToTheCounterexample(t, firstCase) }
 
-func testNextKeepsToTheWay(t *testing.T, p portion) {
+func testNextKeepsToTheCounterexample(t *testing.T, p portion) {
 	for _, at := range casesOf(p, []string{"17458", "17579?v=stall.on", "16832?v=cut.on", "16804", "16810"}) {
 		page := read(t, "/s/hdds-"+at)
 		failure := find(page, "#show-me").attrs("data-plays-to")

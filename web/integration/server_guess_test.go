@@ -42,7 +42,7 @@ func TestGuesses(t *testing.T) {
 		presenter := made.Cookies()[0]
 		link := post(h, "/l", url.Values{"link": {shownFirst}}).Header.Get("Location")
 		const network = "192.0.2.7"
-		follower := from(h, network, classroom).Cookies()[0]
+		student := from(h, network, classroom).Cookies()[0]
 		for n := range 99 {
 			if r := from(h, network, "/room/"+code(n)); r.StatusCode != http.StatusNotFound {
 				t.Fatalf("code %d answers %d, want 404", n, r.StatusCode)
@@ -66,14 +66,14 @@ func TestGuesses(t *testing.T) {
 		}
 		for who, r := range map[string]*http.Response{
 			"the presenter":   from(h, network, classroom, presenter),
-			"a follower":      from(h, network, classroom, follower),
+			"a follower":      from(h, network, classroom, student),
 			"another network": from(h, "192.0.2.8", classroom),
 		} {
 			if r.StatusCode != http.StatusOK {
 				t.Errorf("%s gets %d, want 200", who, r.StatusCode)
 			}
 		}
-		forged := *follower
+		forged := *student
 		forged.Value = forged.Value[:len(forged.Value)-1] + "x"
 		if r := from(h, network, classroom, &forged); r.StatusCode != http.StatusTooManyRequests {
 			t.Errorf("a student who was never there gets %d", r.StatusCode)

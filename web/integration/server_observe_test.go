@@ -71,14 +71,14 @@ func TestLogKeepsSecrets(t *testing.T) {
 	made := post(h, "/room", url.Values{"link": {shownFirst}})
 	classroom := made.Header.Get("Location")
 	presenter := made.Cookies()[0]
-	follower := from(h, "192.0.2.1", classroom).Cookies()[0]
+	student := from(h, "192.0.2.1", classroom).Cookies()[0]
 	offer := httptest.NewRequest(http.MethodPost, classroom+"/offer", nil)
 	offer.AddCookie(presenter)
 	w := httptest.NewRecorder()
 	h.ServeHTTP(w, offer)
 	key := regexp.MustCompile(`take\?key=(\w+)`).FindStringSubmatch(w.Body.String())[1]
-	from(h, "192.0.2.1", classroom+"/take?key="+key, follower)
-	from(h, "192.0.2.1", "/open?link=http://x"+classroom, follower)
+	from(h, "192.0.2.1", classroom+"/take?key="+key, student)
+	from(h, "192.0.2.1", "/open?link=http://x"+classroom, student)
 	from(h, "192.0.2.1", classroom+"/ws", presenter)
 	h.ServeHTTP(gone{}, httptest.NewRequest(http.MethodGet, classroom+"/take?key="+key, nil))
 	taken := post(h, classroom+"/take", url.Values{"key": {key}}).Cookies()[0]
@@ -88,7 +88,7 @@ func TestLogKeepsSecrets(t *testing.T) {
 		"the code":               classroom[len("/room/"):],
 		"the presenter's secret": presenter.Value,
 		"the next presenter's":   taken.Value,
-		"a follower's cookie":    follower.Value,
+		"a follower's cookie":    student.Value,
 		"the key":                key,
 	}
 	for what, secret := range secrets {

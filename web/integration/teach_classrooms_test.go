@@ -147,10 +147,10 @@ func opened(t *testing.T) (presenter *visitor, classroom string) {
 // fragment. A page that is opened later shows that step. A student cannot step.
 func TestClassroomShows(t *testing.T) {
 	presenter, classroom := opened(t)
-	follower := newVisitor(t, presenter.base)
+	student := newVisitor(t, presenter.base)
 	p := presenter.enters(classroom)
 	other := presenter.enters(classroom)
-	f := follower.enters(classroom)
+	f := student.enters(classroom)
 	says(t, f, `{"seen":1,"step":"/class`+shownNext+`"}`)
 	if revision, at, _ := hears(t, f); revision != 1 || at != "/class"+shownFirst {
 		t.Errorf("a student who steps is brought to revision %d, %s; want revision 1, /class%s", revision, at, shownFirst)
@@ -330,8 +330,8 @@ func TestClassroomHandover(t *testing.T) {
 	}
 }
 
-// TestFollowersSeeTheCellOfAnExperiment includes a cell that is not its chapter's point, and a question's answer.
-func TestFollowersSeeTheCellOfAnExperiment(t *testing.T) {
+// TestStudentsSeeTheCellOfAnExperiment includes a cell that is not its chapter's point, and a question's answer.
+func TestStudentsSeeTheCellOfAnExperiment(t *testing.T) {
 	presenter, classroom := opened(t)
 	p := presenter.enters(classroom)
 	f := newVisitor(t, presenter.base).enters(classroom)

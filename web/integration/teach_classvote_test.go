@@ -26,9 +26,9 @@ func TestClassroomOffersAlike(t *testing.T) {
 	whole := address.Of(s, setup, schedule)
 	for step := 0; step < len(schedule); step += 4 {
 		presenter := offered(whole.At(step))
-		follower := offered(whole.At(step).Dropped())
-		if len(presenter) == 0 || !slices.Equal(presenter, follower) {
-			t.Errorf("at step %d the presenter has %v, and students %v; want the same events, and at least one", step, presenter, follower)
+		student := offered(whole.At(step).Dropped())
+		if len(presenter) == 0 || !slices.Equal(presenter, student) {
+			t.Errorf("at step %d the presenter has %v, and students %v; want the same events, and at least one", step, presenter, student)
 		}
 	}
 }

@@ -26,8 +26,8 @@ func TestLoad(t *testing.T) {
 	if j.Classrooms != 2 {
 		t.Errorf("the number of classrooms is %v, want 2", j.Classrooms)
 	}
-	if j.Followers != 3 {
-		t.Errorf("the number of students is %v, want 3", j.Followers)
+	if j.Students != 3 {
+		t.Errorf("the number of students is %v, want 3", j.Students)
 	}
 	if j.Steps < 2 {
 		t.Errorf("load made %d steps, want at least 2", j.Steps)

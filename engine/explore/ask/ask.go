@@ -13,8 +13,8 @@ import (
 
 // Limits of a question.
 const (
-	MaxConditions = 8
-	MaxLength     = 400 // bytes
+	maxConditions = 8
+	maxLength     = 400 // bytes
 )
 
 // Relation says what a condition compares.
@@ -114,8 +114,8 @@ type boundCondition struct {
 	met   atomic.Bool        // whether the condition's value is among those values
 }
 
-// Holds reports whether all conditions are true in a state.
-func (b *Bound) Holds(v engine.View) bool {
+// holds reports whether all conditions are true in a state.
+func (b *Bound) holds(v engine.View) bool {
 	cells := make([]engine.Cell, len(b.places))
 	for i, p := range b.places {
 		cells[i] = p.In(&v)

@@ -36,7 +36,7 @@ func (b *Bound) searchForAskedValues(ctx context.Context, m engine.Machine, o ex
 // looks mistyped, the answer begins with a suggestion.
 func (b *Bound) AnswerRun(t engine.Trace, step int) string {
 	for n := 0; n < len(t.Steps) && !b.ValuesSeen(); n++ {
-		b.Holds(t.View(n))
+		b.holds(t.View(n))
 	}
 	return prependWarning(b.unseenValueWarning("In this run ", true), Recorded(step))
 }

@@ -20,8 +20,8 @@ const example = "Write a cell and its value, as in om1/bucket/b=present."
 // differs. White space, a comma or "and" stands between two. A value may have several words.
 // The error is a *Fault.
 func Parse(text string) (Question, error) {
-	if len(text) > MaxLength {
-		return nil, newFault(nil, "The question has %d characters. The limit is %d.", len(text), MaxLength)
+	if len(text) > maxLength {
+		return nil, newFault(nil, "The question has %d characters. The limit is %d.", len(text), maxLength)
 	}
 	var q Question
 	for rest := skipSeparators(text); rest != ""; rest = skipSeparators(rest) {
@@ -45,8 +45,8 @@ func Parse(text string) (Question, error) {
 			}
 		}
 		q = append(q, c)
-		if len(q) > MaxConditions {
-			return nil, newFault(nil, "The question has more than %d conditions. Leave some out.", MaxConditions)
+		if len(q) > maxConditions {
+			return nil, newFault(nil, "The question has more than %d conditions. Leave some out.", maxConditions)
 		}
 	}
 	if len(q) == 0 {

@@ -8,8 +8,8 @@ import (
 	"interleave/engine/explore"
 )
 
-// OtherOrders is the answer for a recorded run in which no state meets the conditions.
-const OtherOrders = "Not in this run. Other orders are not in this file."
+// otherOrders is the answer for a recorded run in which no state meets the conditions.
+const otherOrders = "Not in this run. Other orders are not in this file."
 
 // Says returns the answer of a search as text. If a value of the question never occurred, it says so first.
 func Says(r explore.Result) string {
@@ -57,7 +57,7 @@ func describeDistance(events, from int) string {
 func Recorded(step int) string {
 	switch {
 	case step < 0:
-		return OtherOrders
+		return otherOrders
 	case step == 0:
 		return "At the start of this run."
 	}

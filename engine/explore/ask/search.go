@@ -39,7 +39,7 @@ func (b *Bound) Search(ctx context.Context, m engine.Machine, o explore.Options)
 // returns -1 if there is none.
 func (b *Bound) Step(t engine.Trace, from int) int {
 	for n := from; n < len(t.Steps); n++ {
-		if b.Holds(t.View(n)) {
+		if b.holds(t.View(n)) {
 			return n
 		}
 	}

@@ -10,8 +10,8 @@ import (
 	"interleave/engine/internal/answertext"
 )
 
-// FollowUpTopic is the topic of the statements in answer.txt that add a change to the patch.
-const FollowUpTopic = "follow-up"
+// followUpTopic is the topic of the statements in answer.txt that add a change to the patch.
+const followUpTopic = "follow-up"
 
 // A Column is one fix, on every node. Its Row has the versions and the title, but no setups.
 type Column struct {
@@ -52,7 +52,7 @@ func (p *Plan) addColumn(column Column) {
 // newFollowUpColumn returns the column of a follow-up. ok is false for another statement, and for a follow-up with a
 // mistake, which the Report shows.
 func newFollowUpColumn(patched engine.Setup, statement answertext.Statement) (column Column, ok bool) {
-	if statement.Topic != FollowUpTopic {
+	if statement.Topic != followUpTopic {
 		return column, false
 	}
 	s := patched.Scenario()

@@ -37,8 +37,8 @@ type Search struct {
 	Property string
 }
 
-// JudgedProperty returns the name of the property by which a report's patch is judged, or "".
-func JudgedProperty(s *engine.Scenario) string {
+// judgedProperty returns the name of the property by which a report's patch is judged, or "".
+func judgedProperty(s *engine.Scenario) string {
 	report, _ := s.ReportPreset()
 	return cmp.Or(s.FixRule, report.Headline)
 }
@@ -82,7 +82,7 @@ func (f Failure) WithProperty(name string) Failure {
 func (p *Plan) newTicketBug(s *engine.Scenario, statements []answertext.Statement) (bug Failure) {
 	for i, base := range p.bases {
 		if p.Assumptions[i] == "" {
-			bug.addSearch(Search{base, JudgedProperty(s)})
+			bug.addSearch(Search{base, judgedProperty(s)})
 		}
 	}
 	for _, statement := range statements {
@@ -217,7 +217,7 @@ func propertiesOf(s *engine.Scenario, statement answertext.Statement) []string {
 		return named
 	}
 	preset, _ := findPreset(s, statement)
-	return []string{cmp.Or(preset.Headline, JudgedProperty(s))}
+	return []string{cmp.Or(preset.Headline, judgedProperty(s))}
 }
 
 func findPreset(s *engine.Scenario, statement answertext.Statement) (engine.Preset, bool) {

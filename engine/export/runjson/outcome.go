@@ -60,7 +60,7 @@ func newOutlook(v *verdict.Verdict, link string) *Outlook {
 	if failure, ok := v.Run().AddressOfFailure(o); ok {
 		j.Steps = new(len(o.Counterexample))
 		j.Shortest = new(o.IsShortest)
-		j.Link = FailureLink(failure, link)
+		j.Link = failureLink(failure, link)
 		_ = engine.Contain(func() { // if the view of that state fails, its page says so
 			at := addressUpToStep(failure)
 			view := engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step)
@@ -70,8 +70,8 @@ func newOutlook(v *verdict.Verdict, link string) *Outlook {
 	return j
 }
 
-// FailureLink returns a link to the failing run, cut off at its step. It takes the server from link.
-func FailureLink(failure address.Address, link string) string {
+// failureLink returns a link to the failing run, cut off at its step. It takes the server from link.
+func failureLink(failure address.Address, link string) string {
 	return serverPrefix(link, failure) + addressUpToStep(failure).String()
 }
 

@@ -8,10 +8,10 @@ import (
 	"strconv"
 )
 
-// Max is the largest number that has a rule.
-const Max = 127
+// maxNumber is the largest number that has a rule.
+const maxNumber = 127
 
 // Format returns a number as the value of such an attribute. It rounds up, but not beyond Max.
 func Format[N ~int | ~float64](number N) string {
-	return strconv.Itoa(min(int(math.Ceil(float64(number))), Max))
+	return strconv.Itoa(min(int(math.Ceil(float64(number))), maxNumber))
 }

@@ -21,8 +21,8 @@ var (
 	ErrHidden    = errors.New("it is hidden, or in a hidden folder")
 	ErrIrregular = errors.New("it is no regular file")
 	ErrLink      = errors.New("it is a link")
-	// ErrAlias is for a link whose target was read. Unlike with ErrLink, no content is lost.
-	ErrAlias = errors.New("it is a link to another file of the archive")
+	// errAlias is for a link whose target was read. Unlike with ErrLink, no content is lost.
+	errAlias = errors.New("it is a link to another file of the archive")
 )
 
 // maxNesting allows an archive of archives, one for each host.

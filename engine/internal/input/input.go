@@ -13,8 +13,8 @@ import (
 	"io"
 )
 
-// MaxLayers is the largest number of times that a file may be compressed.
-const MaxLayers = 4
+// maxLayers is the largest number of times that a file may be compressed.
+const maxLayers = 4
 
 // ErrTooLarge means that a layer of a file unpacks to more than the limit given to [Open].
 var ErrTooLarge = errors.New("it unpacks to more than the limit")
@@ -81,8 +81,8 @@ func unpackAllLayers(r io.Reader, guard func(io.Reader) io.Reader) (*bufio.Reade
 		if r == nil {
 			return layer, head, nil
 		}
-		if layers == MaxLayers {
-			return nil, nil, fmt.Errorf("it is compressed more than %d times: %w", MaxLayers, ErrPacked)
+		if layers == maxLayers {
+			return nil, nil, fmt.Errorf("it is compressed more than %d times: %w", maxLayers, ErrPacked)
 		}
 	}
 }

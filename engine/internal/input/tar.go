@@ -60,7 +60,7 @@ func (w *archiveWalker) visitLinks(archive string, links []*tar.Header, visited 
 			target = path.Join(path.Dir(link.Name), target)
 		}
 		if visited[memberPath(target)] {
-			member.Err = ErrAlias
+			member.Err = errAlias
 		}
 		if err := w.visitMember(archive, member, 0); err != nil {
 			return err

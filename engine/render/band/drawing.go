@@ -8,8 +8,6 @@ import (
 	"interleave/engine/render/textwidth"
 )
 
-// X returns the horizontal position of a step, from 0 to [Width].
-func (b *Band) X(step int) int { return b.halfStepX(2 * step) }
 
 // halfStepX returns the horizontal position of step halves/2, from 0 to [Width]. It counts
 // half steps because the colour changes midway between two steps.

@@ -82,7 +82,7 @@ func (n Commentary) describeViolations(outlook string) Banner {
 		reason := n.withoutLongFormula(v.Reason)
 		b.Headline = markedLine(fix.Bad, sentences.Headline(reason, v.Title))
 		if first < n.Step {
-			b.Remark = sentences.FirstBroke(first)
+			b.Remark = sentences.FirstViolatedAt(first)
 		}
 	case first > n.Step:
 		b.Remark = n.describeLaterViolation(first)
@@ -94,7 +94,7 @@ func (n Commentary) describeViolations(outlook string) Banner {
 		}
 	case first >= 0:
 		b.Tone = fix.Warning
-		b.Remark = sentences.Broke(first)
+		b.Remark = sentences.WasViolatedAt(first)
 	case n.extended() != nil: // a model may still fail in its tail
 		b.Tone = ""
 	case r.Trace.Len() > 0:
@@ -152,7 +152,7 @@ func (n Commentary) describeGraphState() Banner {
 		b.Remark = sentences.ViolatesAt(first)
 	case first >= 0:
 		b.Headline = markedLine(fix.Warning, b.Line)
-		b.Remark = sentences.Broke(first)
+		b.Remark = sentences.WasViolatedAt(first)
 	}
 	return b
 }

@@ -220,8 +220,8 @@ func (s *Diagram) Render(o Options) templ.Component {
 	return newRenderer(s, o).diagram()
 }
 
-// Define returns the definition of a term from the scenario's glossary, or "" if there is none.
-func Define(s *engine.Scenario, term string) string {
+// define returns the definition of a term from the scenario's glossary, or "" if there is none.
+func define(s *engine.Scenario, term string) string {
 	if term == "" {
 		return ""
 	}

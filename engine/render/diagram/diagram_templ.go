@@ -2474,7 +2474,7 @@ func (r *renderer) term(term, text string) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if means := r.termDefinition(term); means != "" {
-			templ_7745c5c3_Err = Term(text, means, r.termTabIndex(term)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = definedTerm(text, means, r.termTabIndex(term)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -2501,9 +2501,9 @@ func (r *renderer) term(term, text string) templ.Component {
 	})
 }
 
-// Term renders text as a glossary term whose definition (means) appears on hover, focus or tap.
+// definedTerm renders text as a glossary term whose definition (means) appears on hover, focus or tap.
 // tabIndex is "0" to make it a tab stop, or "-1" not to.
-func Term(text, means, tabIndex string) templ.Component {
+func definedTerm(text, means, tabIndex string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

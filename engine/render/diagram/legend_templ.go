@@ -209,7 +209,7 @@ func (s Signs) Legend() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if s&SignBreaking != 0 {
+		if s&SignViolating != 0 {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 15, "<li><b class=\"event-label harms\">violation</b>this event violates a property</li>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

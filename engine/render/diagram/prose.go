@@ -34,7 +34,7 @@ func Prose(sentence string, s *Diagram) templ.Component {
 		found := phrase{isIdentifier: length > 0}
 		if t := slices.IndexFunc(terms, func(term string) bool { return termPrefixLength(rest, term) > 0 }); t >= 0 {
 			length = termPrefixLength(rest, terms[t])
-			found.definition = Define(s.scenario, terms[t])
+			found.definition = define(s.scenario, terms[t])
 			terms = slices.Delete(terms, t, t+1)
 		}
 		found.text = rest[:length]

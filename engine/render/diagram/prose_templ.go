@@ -69,7 +69,7 @@ func (p phrase) render() templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if p.definition != "" {
-			templ_7745c5c3_Err = Term(p.text, p.definition, "-1").Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = definedTerm(p.text, p.definition, "-1").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

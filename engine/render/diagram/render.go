@@ -294,7 +294,7 @@ func (r *renderer) termDefinition(term string) string {
 	if r.Compact {
 		return ""
 	}
-	return Define(r.scenario, term)
+	return define(r.scenario, term)
 }
 
 // messagesText returns the arrows of the step as one line, such as

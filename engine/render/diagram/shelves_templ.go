@@ -83,7 +83,7 @@ func (r *renderer) shelves(all []shownShelf) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = Term(s.caption, means, r.termTabIndex("shelf/"+s.Term)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = definedTerm(s.caption, means, r.termTabIndex("shelf/"+s.Term)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -10,10 +10,10 @@ type Signs uint32
 
 // The low bits of Signs stand for the looks, as 1<<look. The other signs follow.
 const (
-	SignFailure  Signs = 1 << (len(looks) + iota) // the failure
-	SignCause                                     // its cause
-	SignApart                                     // a value that differs in a second run
-	SignBreaking                                  // an event that violates a property
+	SignFailure   Signs = 1 << (len(looks) + iota) // the failure
+	SignCause                                      // its cause
+	SignApart                                      // a value that differs in a second run
+	SignViolating                                  // an event that violates a property
 	signChanged
 	signInvolved
 	signPatch

@@ -23,12 +23,12 @@ type Code struct {
 	isBrief    bool // it leaves out which lines ran, and their values
 }
 
-// At returns the code at a step of a run, or nil if the scenario has none.
-func At(setup engine.Setup, trace engine.Trace, step int) *Code {
+// at returns the code at a step of a run, or nil if the scenario has none.
+func at(setup engine.Setup, trace engine.Trace, step int) *Code {
 	return newCode(setup, trace, step, runFailure{step: -1}, nil)
 }
 
-// Explaining is like [At], but once a failure is inevitable, it keeps showing the call that causes it. failure is
+// Explaining is like [at], but once a failure is inevitable, it keeps showing the call that causes it. failure is
 // the step of that failure, or -1 for the run's first failure. stepLink returns the control that leads to a step,
 // and may be nil.
 func Explaining(f *analysis.ExtendedRun, step, failure int, stepLink func(int) templ.Component) *Code {
@@ -49,8 +49,8 @@ func newCode(setup engine.Setup, trace engine.Trace, step int, failure runFailur
 	}
 }
 
-// Plain returns the diff of the scenario's patch without a run, or nil if it has none.
-func Plain(s *engine.Scenario) *Code {
+// plain returns the diff of the scenario's patch without a run, or nil if it has none.
+func plain(s *engine.Scenario) *Code {
 	patch, ok := patchListing(s)
 	if !ok {
 		return nil
@@ -58,8 +58,8 @@ func Plain(s *engine.Scenario) *Code {
 	return &Code{listing: plainListing(s, patch), scenario: s}
 }
 
-// OtherFixes returns the diffs of the versions besides the patch.
-func OtherFixes(s *engine.Scenario) (all []*Code) {
+// otherFixes returns the diffs of the versions besides the patch.
+func otherFixes(s *engine.Scenario) (all []*Code) {
 	patch, _ := patchListing(s)
 	seen := map[string]bool{patch.Key: true}
 	for _, sw := range s.Switches {

@@ -175,7 +175,7 @@ func TestCallAtGoodEnd(t *testing.T) {
 		}
 		setup, _ = compare.WithRole(setup, engine.SetupPatched)
 		f := analysis.Extend(nil, setup, schedule)
-		for _, code := range []*Code{Explaining(f, f.Trace.Len(), -1, nil), At(setup, f.Trace, f.Trace.Len())} {
+		for _, code := range []*Code{Explaining(f, f.Trace.Len(), -1, nil), at(setup, f.Trace, f.Trace.Len())} {
 			if got := shownCalls(code); got != c.want {
 				t.Errorf("%+v: got the calls %q, want %q", c, got, c.want)
 			}
@@ -249,7 +249,7 @@ func TestBriefDescribesNoVersion(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	full := At(setup, engine.Replay(setup.Machine(), nil), 0)
+	full := at(setup, engine.Replay(setup.Machine(), nil), 0)
 	for code, want := range map[*Code]bool{full: true, full.Brief(false): false} {
 		var html strings.Builder
 		if err := code.Render().Render(t.Context(), &html); err != nil {

@@ -26,13 +26,13 @@ type Diagram struct {
 
 // Step is a column.
 type Step struct {
-	N                int
-	Lane             int // of the component whose event it is
-	Brief            string
-	Sign             engine.Sign
-	Missed, Breaking bool // the event did not happen; it violates a property
-	Arrows           []Arrow
-	Forks            int // branches that leave the run after it
+	N                 int
+	Lane              int // of the component whose event it is
+	Brief             string
+	Sign              engine.Sign
+	Missed, Violating bool // the event did not happen; it violates a property
+	Arrows            []Arrow
+	Forks             int // branches that leave the run after it
 }
 
 // Arrow is everything that goes from one lane to another in a step.
@@ -81,7 +81,7 @@ func newDiagram(components []engine.Component, t engine.Trace, at, from, to int,
 			Missed: !s.Happened(),
 			Forks:  forks[n],
 		}
-		step.Breaking = slices.ContainsFunc(t.Breaks(n), engine.Verdict.Defect)
+		step.Violating = slices.ContainsFunc(t.Breaks(n), engine.Verdict.Defect)
 		for _, p := range t.Passages(n) {
 			if p.Phase == engine.Delivered && p.From != "" && p.To != "" {
 				step.addMessage(slices.Index(d.Lanes, p.From), slices.Index(d.Lanes, p.To), p.Label)

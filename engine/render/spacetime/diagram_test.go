@@ -37,7 +37,7 @@ func told(d spacetime.Diagram) []string {
 		for _, a := range s.Arrows {
 			text += fmt.Sprintf(", %s>%s %s", d.Lanes[a.From], d.Lanes[a.To], strings.Join(a.Texts, "+"))
 		}
-		if s.Breaking {
+		if s.Violating {
 			text += " !"
 		}
 		all = append(all, text)

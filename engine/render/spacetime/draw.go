@@ -115,7 +115,7 @@ func (p *pen) drawRect(class string, x, y, wide, high int) {
 func (p *pen) drawBackground(high int) {
 	for i, s := range p.d.Steps {
 		if s.N == p.d.At {
-			p.drawRect(addClassIf("now", s.Breaking, "bad"), i*p.column, 0, p.column, high)
+			p.drawRect(addClassIf("now", s.Violating, "bad"), i*p.column, 0, p.column, high)
 		}
 		if s.Sign == engine.Election && !s.Missed {
 			p.drawPath("term", "M%d 4V%d", i*p.column, p.foot)
@@ -153,7 +153,7 @@ func (p *pen) drawStep(i int, s Step) {
 	switch {
 	case s.Missed:
 		p.drawPath(class+" missed", "M%d %dh10v10h-10z", x-5, y-5)
-	case s.Breaking:
+	case s.Violating:
 		p.drawPath(class+" bad", "M%d %dl7 7l-7 7l-7 -7z", x, y-7)
 	case s.Sign == engine.Election:
 		p.drawPath(class+" election", "M%d %dl2.4 5.5 5.9 .5-4.5 3.9 1.4 5.8-5.2-3.1-5.2 3.1 1.4-5.8-4.5-3.9 5.9-.5z", x, y-9)
@@ -162,13 +162,13 @@ func (p *pen) drawStep(i int, s Step) {
 	default:
 		fmt.Fprintf(p, `<circle class="%s" cx="%d" cy="%d" r="5"/>`, class, x, y)
 	}
-	p.drawLabel(x, y, s, addClassIf(addClassIf("label", s.Missed, "missed"), s.Breaking, "bad"))
-	number := addClassIf(addClassIf("n", s.N == p.d.At, "cur"), s.Breaking, "bad")
+	p.drawLabel(x, y, s, addClassIf(addClassIf("label", s.Missed, "missed"), s.Violating, "bad"))
+	number := addClassIf(addClassIf("n", s.N == p.d.At, "cur"), s.Violating, "bad")
 	if s.N == p.d.At {
-		p.drawRect(addClassIf("mark", s.Breaking, "bad"), i*p.column+2, p.foot, p.column-4, axis-2)
+		p.drawRect(addClassIf("mark", s.Violating, "bad"), i*p.column+2, p.foot, p.column-4, axis-2)
 	}
 	text := fmt.Sprint(s.N)
-	if s.Breaking {
+	if s.Violating {
 		text += "✕"
 	}
 	if s.Forks > 0 {

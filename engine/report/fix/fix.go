@@ -27,7 +27,7 @@ type Case struct {
 	unpatched, patched engine.Setup
 	hasPatch, merged   bool
 	proofs             []Proof
-	limits             []limitPreset
+	limits             []limitationPreset
 	stated             stated
 }
 
@@ -125,7 +125,7 @@ func (c *Case) Judge(found Found) Judgement {
 			j.Regressions = append(j.Regressions, a.Title)
 		}
 	}
-	j.Open = append(j.Open, c.undeclaredLimits(with, j.Open, found)...)
+	j.Open = append(j.Open, c.undeclaredLimitations(with, j.Open, found)...)
 	return j
 }
 
@@ -136,7 +136,7 @@ func (c *Case) isRegression(a explore.Answer, found Found) bool {
 	if !a.Failed() || a.Optional || c.isProofProperty(a.Name) {
 		return false
 	}
-	unpatched := canBreak(found, withoutPatch(c.patched), a.Name)
+	unpatched := canViolate(found, withoutPatch(c.patched), a.Name)
 	return unpatched == No || unpatched == Unknown && a.Kind == engine.KindReachable
 }
 
@@ -156,8 +156,8 @@ func isViolated(a explore.Answer) Answer {
 	return Unknown
 }
 
-// canBreak reports whether the search of a setup has shown that a property can be violated.
-func canBreak(found Found, setup engine.Setup, property string) Answer {
+// canViolate reports whether the search of a setup has shown that a property can be violated.
+func canViolate(found Found, setup engine.Setup, property string) Answer {
 	r, searched := found(setup)
 	if a, ok := r.Answer(property); searched && ok {
 		return isViolated(a)

@@ -58,9 +58,9 @@ func (o Open) Source() string {
 	return "in " + cmp.Or(o.FoundIn, "the report")
 }
 
-// A limitPreset is a preset that is meant to show a known limit of the patch, with the results of
+// A limitationPreset is a preset that is meant to show a known limit of the patch, with the results of
 // its replays.
-type limitPreset struct {
+type limitationPreset struct {
 	preset            engine.Preset
 	kind              Kind
 	setup, unpatched  engine.Setup
@@ -70,9 +70,9 @@ type limitPreset struct {
 	isWorse           bool   // with the patch the property names more cells
 }
 
-func newLimit(p engine.Preset, kind Kind, setup engine.Setup, events engine.Schedule) limitPreset {
+func newLimit(p engine.Preset, kind Kind, setup engine.Setup, events engine.Schedule) limitationPreset {
 	unpatched := withoutPatch(setup)
-	l := limitPreset{preset: p, kind: kind, setup: setup, unpatched: unpatched, title: propertyTitle(setup, p.Headline)}
+	l := limitationPreset{preset: p, kind: kind, setup: setup, unpatched: unpatched, title: propertyTitle(setup, p.Headline)}
 	var with, without []string
 	l.violates, with = findViolation(engine.Replay(setup.Machine(), events), p.Headline)
 	l.violatesUnpatched, without = findViolation(engine.Replay(unpatched.Machine(), events), p.Headline)
@@ -92,17 +92,17 @@ func withoutPatch(setup engine.Setup) engine.Setup {
 // isConfirmed reports whether the preset shows a known limitation. A preset with a cost always does. Otherwise its
 // own run decides if it can: a run that meets a liveness property shows a way out, and no limitation. If the run
 // leaves it open, a search decides.
-func (l limitPreset) isConfirmed(found Found) Answer {
+func (l limitationPreset) isConfirmed(found Found) Answer {
 	if l.preset.CostAt > 0 {
 		return Yes
 	}
 	if l.violates != Unknown {
 		return l.violates
 	}
-	return canBreak(found, l.setup, l.preset.Headline)
+	return canViolate(found, l.setup, l.preset.Headline)
 }
 
-func (l limitPreset) toOpenLimit(found Found) Open {
+func (l limitationPreset) toOpenLimit(found Found) Open {
 	o := Open{
 		Property: l.preset.Headline, Title: l.title, Setup: l.setup, Preset: l.preset.Name,
 		Step: l.preset.CostAt, Unpatched: l.unpatched, Kind: l.kind, Ours: l.preset.Tag() != "", FoundIn: l.preset.FoundIn,
@@ -128,12 +128,12 @@ func classifyLimitOrigin(sameRun Answer, found Found, unpatched engine.Setup, pr
 	if sameRun == Yes {
 		return AsBefore
 	}
-	return map[Answer]Origin{Yes: ByAnotherRun, No: NewWithPatch}[canBreak(found, unpatched, property)]
+	return map[Answer]Origin{Yes: ByAnotherRun, No: NewWithPatch}[canViolate(found, unpatched, property)]
 }
 
-// undeclaredLimits returns the required properties that the patched setup itself violates, unless a
+// undeclaredLimitations returns the required properties that the patched setup itself violates, unless a
 // preset shows a limit in that setup.
-func (c *Case) undeclaredLimits(r explore.Result, known []Open, found Found) []Open {
+func (c *Case) undeclaredLimitations(r explore.Result, known []Open, found Found) []Open {
 	if slices.ContainsFunc(known, func(o Open) bool { return o.Setup == c.patched }) {
 		return nil
 	}

@@ -34,7 +34,7 @@ func (j Judgement) Signs() []Sign {
 		signs = append(signs, sign)
 	}
 	if len(j.Open) > 0 {
-		signs = append(signs, Sign{"", Neutral, j.CountLimits()})
+		signs = append(signs, Sign{"", Neutral, j.countLimitations()})
 	}
 	if j.Unsure > 0 {
 		signs = append(signs, Sign{"", Neutral, fmt.Sprintf("%d not checked yet", j.Unsure)})
@@ -49,9 +49,9 @@ func (j Judgement) patchName() string {
 	return "proposed patch"
 }
 
-// CountLimits returns a phrase that says how many known limits the patch has, and how many of them
+// countLimitations returns a phrase that says how many known limits the patch has, and how many of them
 // it adds.
-func (j Judgement) CountLimits() string {
+func (j Judgement) countLimitations() string {
 	added := 0
 	for _, o := range j.Open {
 		if o.Origin.IsAdded() {

@@ -43,7 +43,7 @@ func FailuresElsewhere(setup engine.Setup, found Found) []Failure {
 		r, searched := found(other)
 		if a, ok := firstFailure(r); searched && ok {
 			unpatched := withoutPatch(other)
-			all = append(all, Failure{other, Settings(other, setup), a, unpatched, canBreak(found, unpatched, a.Name)})
+			all = append(all, Failure{other, Settings(other, setup), a, unpatched, canViolate(found, unpatched, a.Name)})
 		}
 	}
 	return all

@@ -15,8 +15,8 @@ import (
 // Hints is the number of hints that a challenge has. Price is the penalty, in events, for each hint
 // taken, and for wrongly claiming that no schedule exists.
 const (
-	Hints = 3
-	Price = 2
+	Hints     = 3
+	hintPrice = 2
 )
 
 // Taken records the help that a player has used.
@@ -41,10 +41,10 @@ func (s Score) Total() int { return s.Used + s.Cost }
 // Judge scores an attempt at a challenge. t is the trace of the events that were played in the
 // given setup.
 func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Score {
-	s := Score{Cost: Price * taken.Hints, Best: Best(c)}
+	s := Score{Cost: hintPrice * taken.Hints, Best: best(c)}
 	t = t.Ended()
 	if c.Mends() {
-		s.Used = len(Changed(c, setup))
+		s.Used = len(changed(c, setup))
 		s.Why = describeFailure(c, t)
 		if s.Why == "" {
 			s.Why = describeUnavoidableFailure(setup, t)
@@ -57,7 +57,7 @@ func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Scor
 		return s
 	}
 	if taken.None {
-		s.Cost += Price
+		s.Cost += hintPrice
 	}
 	var p progress
 	for n := len(c.Events); n <= t.Len() && !s.Solved; n++ {
@@ -70,9 +70,9 @@ func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Scor
 	return s
 }
 
-// Best returns how many events the solution has or, if the challenge is to mend a run, how many
+// best returns how many events the solution has or, if the challenge is to mend a run, how many
 // components it changes. It returns 0 if there is no solution.
-func Best(c engine.Posed) int {
+func best(c engine.Posed) int {
 	switch {
 	case c.Solution == "":
 		return 0
@@ -81,13 +81,13 @@ func Best(c engine.Posed) int {
 		if err != nil {
 			panic(err) // the scenario's lint has read it
 		}
-		return len(Changed(c, setup))
+		return len(changed(c, setup))
 	}
 	return strings.Count(c.Solution, ".") + 1
 }
 
-// Changed returns the version choices in which setup differs from the challenge's setup.
-func Changed(c engine.Posed, setup engine.Setup) []engine.Assignment {
+// changed returns the version choices in which setup differs from the challenge's setup.
+func changed(c engine.Posed, setup engine.Setup) []engine.Assignment {
 	var all []engine.Assignment
 	for _, a := range setup.Against(c.Setup) {
 		for _, sw := range setup.Scenario().Switches {

@@ -119,16 +119,16 @@ func (r *classroom) runInClassroom(f func()) bool {
 // classroomHeader is the part of a message that is about the classroom. A step or a tally names its
 // revision.
 type classroomHeader struct {
-	Revision  int   `json:"revision,omitzero"`
-	Own       bool  `json:"own,omitzero"`  // the page has taken this step itself, and shows it already
-	Away      bool  `json:"away,omitzero"` // the step was not shared, because the store cannot be reached
-	Ended     bool  `json:"ended,omitzero"`
-	Taken     bool  `json:"taken,omitzero"` // somebody else presents now
-	Followers *int  `json:"followers,omitempty"`
-	Votes     []int `json:"votes,omitempty"`  // the number of votes for each choice, up to the last choice that has any
-	Before    []int `json:"before,omitempty"` // the same for the question whose answer is shown
-	Mine      int   `json:"mine,omitzero"`    // the student's own choice, counted from 1
-	Was       int   `json:"was,omitzero"`     // the student's choice for the question whose answer is shown
+	Revision int   `json:"revision,omitzero"`
+	Own      bool  `json:"own,omitzero"`  // the page has taken this step itself, and shows it already
+	Away     bool  `json:"away,omitzero"` // the step was not shared, because the store cannot be reached
+	Ended    bool  `json:"ended,omitzero"`
+	Taken    bool  `json:"taken,omitzero"` // somebody else presents now
+	Students *int  `json:"followers,omitempty"`
+	Votes    []int `json:"votes,omitempty"`  // the number of votes for each choice, up to the last choice that has any
+	Before   []int `json:"before,omitempty"` // the same for the question whose answer is shown
+	Mine     int   `json:"mine,omitzero"`    // the student's own choice, counted from 1
+	Was      int   `json:"was,omitzero"`     // the student's choice for the question whose answer is shown
 
 	Revealed bool `json:"revealed,omitzero"` // Before is the result of a vote, even if it is empty
 

@@ -137,16 +137,16 @@ func wantStep(t *testing.T, s *classroom.Seat, revision int, address string) {
 
 // Each step of the presenter is rendered once and sent to all students. A slow student gets only the newest
 // step, and a student who joins late gets it immediately.
-func TestStepReachesFollowers(t *testing.T) {
+func TestStepReachesStudents(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
-		var followers []*classroom.Seat
+		var students []*classroom.Seat
 		for range 30 {
-			followers = append(followers, c.join(classroom.Visitor{Seen: 1}))
+			students = append(students, c.join(classroom.Visitor{Seen: 1}))
 		}
 		c.presenter.Step(1, "/s/1")
-		wantStep(t, followers[0], 2, "/s/1")
+		wantStep(t, students[0], 2, "/s/1")
 		c.presenter.Step(2, "/s/2")
-		for _, f := range followers {
+		for _, f := range students {
 			wantStep(t, f, 3, "/s/2")
 			wantStep(t, f, 0, "")
 		}
@@ -169,18 +169,18 @@ func TestStepReachesFollowers(t *testing.T) {
 func TestOlderTab(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		other := c.join(classroom.Visitor{Secret: c.secret, Seen: 1})
-		follower := c.join(classroom.Visitor{Secret: "guess", Seen: 1})
+		student := c.join(classroom.Visitor{Secret: "guess", Seen: 1})
 		c.presenter.Step(1, "/s/20")
 		wantStep(t, c.presenter, 2, own)
 		wantStep(t, other, 2, "/s/20")
-		wantStep(t, follower, 2, "/s/20")
+		wantStep(t, student, 2, "/s/20")
 		other.Step(1, "/s/4")
 		wantStep(t, other, 2, "/s/20")
-		follower.Step(2, "/s/4")
-		wantStep(t, follower, 2, "/s/20")
+		student.Step(2, "/s/4")
+		wantStep(t, student, 2, "/s/20")
 		c.presenter.Step(2, "/s/wrong")
 		wantStep(t, c.presenter, 2, "/s/20")
-		for _, s := range []*classroom.Seat{c.presenter, other, follower} {
+		for _, s := range []*classroom.Seat{c.presenter, other, student} {
 			wantStep(t, s, 0, "")
 		}
 		other.Step(2, "/s/21")

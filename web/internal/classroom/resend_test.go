@@ -42,20 +42,20 @@ func TestStepIsSentAgain(t *testing.T) {
 			t.Fatal(err)
 		}
 		c.presenter = c.join(classroom.Visitor{Secret: c.secret, Seen: 1})
-		follower := c.join(classroom.Visitor{Voter: "a", Seen: 1})
+		student := c.join(classroom.Visitor{Voter: "a", Seen: 1})
 		c.presenter.Step(1, "/s/1")
 		c.presenter.Step(2, "/s/2")
-		follower.Vote(3, 1)
+		student.Vote(3, 1)
 		synctest.Wait() // the search of /s/1 has ended
 		results <- false
 		time.Sleep(time.Minute) // on the clock of synctest
-		if got := hear(t, follower.Steps).html; got != "pending" {
+		if got := hear(t, student.Steps).html; got != "pending" {
 			t.Errorf("while the server is busy, the student has %q, want \"pending\"", got)
 		}
 		searched.Store("/s/2")
 		results <- true
 		synctest.Wait()
-		wantStep(t, follower, 3, "/s/2")
+		wantStep(t, student, 3, "/s/2")
 		wantStep(t, c.presenter, 3, own)
 		if votes := c.tally().Room.Votes; len(votes) != 1 || votes[0] != 1 {
 			t.Errorf("the votes are %v, want [1]", votes)

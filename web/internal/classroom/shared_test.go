@@ -79,12 +79,12 @@ func shows(address string) func(heard) bool {
 // Two servers that share a store serve one classroom: steps, votes and a handover reach the pages of both.
 func TestTwoServers(t *testing.T) {
 	s := inTwoServers(t)
-	follower := s.two.join(classroom.Visitor{Voter: "f", Seen: 1})
+	student := s.two.join(classroom.Visitor{Voter: "f", Seen: 1})
 	await(t, "one follows elsewhere", s.presenter.Tallies, func(h heard) bool { return h.Room.Followers == 1 })
 	s.presenter.Step(1, "/s/1")
 	await(t, "the step is shown", s.presenter.Steps, func(h heard) bool { return h.Room.Own && h.Room.Revision == 2 })
-	await(t, "the class is there", follower.Steps, shows("/s/1"))
-	follower.Vote(2, 3)
+	await(t, "the class is there", student.Steps, shows("/s/1"))
+	student.Vote(2, 3)
 	await(t, "one has voted", s.presenter.Tallies, func(h heard) bool { return len(h.Room.Votes) == 3 && h.Room.Votes[2] == 1 })
 
 	// Another tab of the presenter, at the other server, has not seen the last step.
@@ -92,7 +92,7 @@ func TestTwoServers(t *testing.T) {
 	s.presenter.Step(2, "/s/2")
 	older.Step(2, "/s/other")
 	await(t, "the tab is brought forward", older.Steps, shows("/s/2"))
-	await(t, "the class is there, too", follower.Steps, shows("/s/2"))
+	await(t, "the class is there, too", student.Steps, shows("/s/2"))
 
 	// The classroom is taken over at the other server.
 	token, err := s.one.registry.Offer(s.one.code, s.one.secret)
@@ -109,14 +109,14 @@ func TestTwoServers(t *testing.T) {
 	}
 	next := s.one.join(classroom.Visitor{Secret: secret, Seen: 3})
 	next.Step(3, "/s/3")
-	await(t, "the new presenter leads", follower.Steps, shows("/s/3"))
+	await(t, "the new presenter leads", student.Steps, shows("/s/3"))
 	if now, err := s.two.registry.Lookup(s.two.code); err != nil || now.Revision != 4 {
 		t.Errorf("the classroom is %+v, %v, want revision 4", now, err)
 	}
 }
 
 // A student who reconnects to another server is counted once and keeps their vote.
-func TestFollowerChangesServer(t *testing.T) {
+func TestStudentChangesServer(t *testing.T) {
 	s := inTwoServers(t)
 	here := s.one.join(classroom.Visitor{Voter: "f", Seen: 1})
 	here.Vote(1, 2)
@@ -143,7 +143,7 @@ func TestFollowerChangesServer(t *testing.T) {
 // the classroom. Once the store is back, the step reaches the students.
 func TestStoreAway(t *testing.T) {
 	s := inTwoServers(t)
-	follower := s.two.join(classroom.Visitor{Seen: 1})
+	student := s.two.join(classroom.Visitor{Seen: 1})
 	s.nats.Stop()
 	s.presenter.Step(1, "/s/1")
 	await(t, "nobody sees the step", s.presenter.Steps, func(h heard) bool { return h.Room.Away && h.Room.Revision == 1 })
@@ -155,20 +155,20 @@ func TestStoreAway(t *testing.T) {
 		s.presenter.Step(1, "/s/1")
 		away = await(t, "the step is answered", s.presenter.Steps, func(heard) bool { return true }).Room.Away
 	}
-	await(t, "the class has the step", follower.Steps, shows("/s/1"))
+	await(t, "the class has the step", student.Steps, shows("/s/1"))
 }
 
 func TestDismissalReachesOtherServers(t *testing.T) {
 	s := inTwoServers(t)
-	follower := s.two.join(classroom.Visitor{Voter: "f", Seen: 1})
+	student := s.two.join(classroom.Visitor{Voter: "f", Seen: 1})
 	await(t, "one follows elsewhere", s.presenter.Tallies, func(h heard) bool { return h.Room.Followers == 1 })
 	s.presenter.Dismiss(true)
-	await(t, "the class has ended", follower.Dismissals, func(h heard) bool { return h.dismissal() == "true" })
+	await(t, "the class has ended", student.Dismissals, func(h heard) bool { return h.dismissal() == "true" })
 	if now, err := s.two.registry.Lookup(s.two.code); err != nil || !now.Dismissed {
 		t.Errorf("a reload gives %+v, %v, want a dismissed classroom", now, err)
 	}
 	s.presenter.Dismiss(false)
-	await(t, "the class goes on", follower.Dismissals, func(h heard) bool { return h.dismissal() == "false" })
+	await(t, "the class goes on", student.Dismissals, func(h heard) bool { return h.dismissal() == "false" })
 }
 
 func TestTabReachesOtherServers(t *testing.T) {

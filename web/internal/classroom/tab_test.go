@@ -6,7 +6,7 @@ import (
 	"interleave/web/internal/classroom"
 )
 
-func TestFollowersHearTheTab(t *testing.T) {
+func TestStudentsHearTheTab(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		wantTab := func(s *classroom.Seat, id string) {
 			t.Helper()

@@ -12,11 +12,11 @@ import (
 // counts.
 func TestVotes(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
-		want := func(followers int, votes ...int) {
+		want := func(students int, votes ...int) {
 			t.Helper()
 			got := c.tally().Room
-			if got.Followers != followers || !slices.Equal(got.Votes, votes) {
-				t.Fatalf("the presenter hears %+v; want %d students, votes %v", got, followers, votes)
+			if got.Followers != students || !slices.Equal(got.Votes, votes) {
+				t.Fatalf("the presenter hears %+v; want %d students, votes %v", got, students, votes)
 			}
 		}
 		a := c.join(classroom.Visitor{Voter: "a", Seen: 1})
@@ -145,9 +145,9 @@ func TestVotesOutlastOnlyTheirReveal(t *testing.T) {
 	const step = "/s/x?k=1"
 	for next, want := range map[string]int{step: 1, "/s/x?k=2": 0, classroom.VoteOn("/s/x?k=2"): 0} {
 		inClass(t, func(t *testing.T, c *class) {
-			follower := c.join(classroom.Visitor{Voter: "a", Seen: 1})
+			student := c.join(classroom.Visitor{Voter: "a", Seen: 1})
 			c.presenter.Step(1, classroom.VoteOn(step))
-			follower.Vote(2, 1)
+			student.Vote(2, 1)
 			c.presenter.Step(2, next)
 			if got := c.tally().Room; len(got.Before) != want || len(got.Votes) > 0 {
 				t.Errorf("at %s the teacher hears %+v, want %d counts in Before and no Votes", next, got, want)
@@ -156,7 +156,7 @@ func TestVotesOutlastOnlyTheirReveal(t *testing.T) {
 	}
 }
 
-func TestTabsCountAsOneFollower(t *testing.T) {
+func TestTabsCountAsOneStudent(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		for range 3 {
 			c.join(classroom.Visitor{Voter: "a", Seen: 1}).Vote(1, 1)
@@ -197,7 +197,7 @@ func TestEachCellHasItsVotes(t *testing.T) {
 }
 
 // Every student hears the result of a vote once it is revealed, even one who has not voted or who joins later.
-func TestFollowersHearTheResult(t *testing.T) {
+func TestStudentsHearTheResult(t *testing.T) {
 	const step = "/s/x?k=1"
 	inClass(t, func(t *testing.T, c *class) {
 		wantResult := func(who string, s *classroom.Seat, isRevealed bool, votes ...int) {

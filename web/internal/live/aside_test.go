@@ -18,7 +18,7 @@ import (
 
 // Two pages are sent the same messages, and one of them does not read. The server drops that page, while the
 // other page gets every message. A page's message about its classroom reaches OnMessage.
-func TestFrozenFollower(t *testing.T) {
+func TestFrozenStudent(t *testing.T) {
 	l := defaultLimits()
 	l.write = time.Second
 	s := New(echo, "", nil, DefaultMaxSockets, slog.New(slog.DiscardHandler))

@@ -41,15 +41,15 @@ func WithClassroom(ctx context.Context, r *Classroom) context.Context {
 	return context.WithValue(ctx, classroomKey{}, r)
 }
 
-// ClassroomFrom returns the classroom that WithClassroom has stored, or nil.
-func ClassroomFrom(ctx context.Context) *Classroom {
+// classroomFrom returns the classroom that WithClassroom has stored, or nil.
+func classroomFrom(ctx context.Context) *Classroom {
 	r, _ := ctx.Value(classroomKey{}).(*Classroom)
 	return r
 }
 
 // socketURL returns the URL of the page's socket, or of its classroom's.
 func (f Frame) socketURL(ctx context.Context) string {
-	if r := ClassroomFrom(ctx); r != nil {
+	if r := classroomFrom(ctx); r != nil {
 		return fmt.Sprintf("%s/ws?seen=%d", r.Self, r.Revision)
 	}
 	return f.Socket
@@ -58,7 +58,7 @@ func (f Frame) socketURL(ctx context.Context) string {
 // classroomAttrs tells the script which step the page shows. The script cannot read that from the URL, which names only
 // the classroom.
 func classroomAttrs(ctx context.Context) templ.Attributes {
-	r := ClassroomFrom(ctx)
+	r := classroomFrom(ctx)
 	if r == nil {
 		return nil
 	}

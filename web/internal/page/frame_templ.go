@@ -404,7 +404,7 @@ func Shell(f Frame, class string) templ.Component {
 				}
 			}
 		}
-		if r := ClassroomFrom(ctx); r != nil && class == "step" {
+		if r := classroomFrom(ctx); r != nil && class == "step" {
 			templ_7745c5c3_Err = classroomBar(r).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -19,5 +19,5 @@ func ClosedFrom(ctx context.Context) []string {
 	return ids
 }
 
-// IsClosed reports whether a part is left out.
-func IsClosed(ctx context.Context, id string) bool { return slices.Contains(ClosedFrom(ctx), id) }
+// isClosed reports whether a part is left out.
+func isClosed(ctx context.Context, id string) bool { return slices.Contains(ClosedFrom(ctx), id) }

@@ -172,14 +172,14 @@ func (b *columnBuilder) alignSequences(before, after sequenceGrid, mayMisalign b
 	}
 	neededSlots := 2*(len(firsts)+1) + 1 // with folds; a step without a change keeps the layout
 	phoneSlots := min(max(len(needed), leastPhoneSlots), mostPhoneSlots)
-	room := min(max(lettersInRow/(b.Width+slotPadding), leastSlots, neededSlots), mostSlots, len(relations))
-	if room < len(relations) && len(relations) <= neverFolded {
-		room = len(relations)
+	maxSlots := min(max(lettersInRow/(b.Width+slotPadding), leastSlots, neededSlots), mostSlots, len(relations))
+	if maxSlots < len(relations) && len(relations) <= neverFolded {
+		maxSlots = len(relations)
 		b.Lines++ // its fields may wrap
 	}
-	wanted := b.plan.rankPositions(needed, relations, slices.Concat(before, after), room)
-	b.makeSlots(room)
-	for i, s := range foldPositions(wanted, room) {
+	wanted := b.plan.rankPositions(needed, relations, slices.Concat(before, after), maxSlots)
+	b.makeSlots(maxSlots)
+	for i, s := range foldPositions(wanted, maxSlots) {
 		slot := &b.Slots[i]
 		slot.Name = strconv.Itoa(b.plan.positions[s.from])
 		slot.Relation = slices.Max(relations[s.from:s.to])
@@ -303,9 +303,9 @@ func (b *columnBuilder) fillFold(slot int, s positionSpan, grid sequenceGrid, re
 // rankPositions returns the indexes of positions, ordered by how much each deserves a slot of its own. The needed
 // indexes come first, and the oldest entries and the blank slots come last. The result covers all positions up to
 // the last that is in use, and has at least room indexes. grid has the rows both before and after the step.
-func (p *columnPlan) rankPositions(needed []int, relations []scene.Relation, grid sequenceGrid, room int) (ranked []int) {
+func (p *columnPlan) rankPositions(needed []int, relations []scene.Relation, grid sequenceGrid, maxSlots int) (ranked []int) {
 	used := len(grid.longest())
-	isRanked := make([]bool, max(used, room))
+	isRanked := make([]bool, max(used, maxSlots))
 	for used > 0 && areAllEqual(append(grid.entriesAt(used-1), p.blank)) {
 		used--
 	}
@@ -352,13 +352,13 @@ type positionSpan struct{ from, to int }
 
 // foldPositions divides the ranked indexes into at most room spans. The best-ranked indexes each get a span of
 // their own, as far as room allows.
-func foldPositions(ranked []int, room int) (spans []positionSpan) {
+func foldPositions(ranked []int, maxSlots int) (spans []positionSpan) {
 	edges := []int{0, len(ranked)}
 	for _, i := range ranked {
 		more := append(slices.Clone(edges), i, i+1)
 		slices.Sort(more)
 		more = slices.Compact(more)
-		if len(more)-1 <= room {
+		if len(more)-1 <= maxSlots {
 			edges = more
 		}
 	}

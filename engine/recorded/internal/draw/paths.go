@@ -17,7 +17,7 @@ const (
 // pathFrom returns the path of a change inside a variable, such as "log[s2].term".
 func (s smallestChange) pathFrom(variable string) string {
 	path := variable
-	for _, step := range s.way {
+	for _, step := range s.path {
 		path += step.selector()
 	}
 	return path

@@ -155,7 +155,7 @@ func (r variableRanking) weigh(s smallestChange, fields []string) weight {
 // A smallestChange is a member of a value that is added, removed or replaced as a whole.
 type smallestChange struct {
 	trace.MemberPair
-	way []selection // from the variable to the member
+	path []selection // from the variable to the member
 }
 
 // A selection is one step on the way into a value.
@@ -171,7 +171,7 @@ func (c *Drawer) smallestChanges(m trace.MemberPair) iter.Seq[smallestChange] {
 }
 
 // yieldSmallestChanges yields the changes inside the member at the end of way. It returns false once yield has.
-func (c *Drawer) yieldSmallestChanges(m trace.MemberPair, way []selection, yield func(smallestChange) bool) bool {
+func (c *Drawer) yieldSmallestChanges(m trace.MemberPair, path []selection, yield func(smallestChange) bool) bool {
 	switch changeKind(m) {
 	case scene.Unchanged:
 		return true
@@ -182,29 +182,29 @@ func (c *Drawer) yieldSmallestChanges(m trace.MemberPair, way []selection, yield
 				continue
 			}
 			step.key = inner.Key
-			if !c.yieldSmallestChanges(inner, append(slices.Clip(way), step), yield) {
+			if !c.yieldSmallestChanges(inner, append(slices.Clip(path), step), yield) {
 				return false
 			}
 		}
 		return true
 	}
-	return yield(smallestChange{m, way})
+	return yield(smallestChange{m, path})
 }
 
 // isInSet reports whether the change adds a member to a set, or removes one.
 func (s smallestChange) isInSet() bool {
-	return len(s.way) > 0 && s.way[len(s.way)-1].parent.Kind == value.Set
+	return len(s.path) > 0 && s.path[len(s.path)-1].parent.Kind == value.Set
 }
 
 // isInTable reports whether the change is that of an entry of a function or a sequence, such as acked[1, 2]. A number
 // there is data rather than a counter.
 func (s smallestChange) isInTable() bool {
-	return len(s.way) > 0 && s.way[len(s.way)-1].parent.Kind != value.Record
+	return len(s.path) > 0 && s.path[len(s.path)-1].parent.Kind != value.Record
 }
 
 // fields returns the names of the fields on the way to the change.
 func (s smallestChange) fields() (names []string) {
-	for _, step := range s.way {
+	for _, step := range s.path {
 		if step.isField {
 			names = append(names, step.key.Text)
 		}

@@ -217,13 +217,13 @@ func unfoldedMemberLimit(t scene.Tree, f *form) int {
 
 // foldUnchangedMembers folds away the unchanged members that do not fit into room, which is a number of members. A
 // sequence or a list of messages keeps its last members visible, and other values keep their first.
-func foldUnchangedMembers(t *scene.Tree, room int) {
-	if len(t.Members) <= room+1 { // the fold takes a line, too
+func foldUnchangedMembers(t *scene.Tree, maxMembers int) {
+	if len(t.Members) <= maxMembers+1 { // the fold takes a line, too
 		return
 	}
 	for _, m := range t.Members {
 		if m.Change != scene.Unchanged {
-			room--
+			maxMembers--
 		}
 	}
 	members := slices.All(t.Members)
@@ -232,8 +232,8 @@ func foldUnchangedMembers(t *scene.Tree, room int) {
 	}
 	for i := range members {
 		if m := &t.Members[i]; m.Change == scene.Unchanged {
-			m.Tucked = room <= 0
-			room--
+			m.Tucked = maxMembers <= 0
+			maxMembers--
 		}
 	}
 }

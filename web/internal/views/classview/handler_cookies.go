@@ -12,7 +12,7 @@ import (
 // A classroom's cookies are sent only to its own pages, and last longer than the classroom.
 const (
 	presenterCookie = "presenter" // the secret
-	followerCookie  = "follower"  // identifies a voter
+	studentCookie   = "follower"  // identifies a voter
 	cookieTTL       = 7 * 24 * time.Hour
 )
 

@@ -24,8 +24,8 @@ import (
 // maxFormBytes is large enough for the largest draft and its address, even if every byte is percent-encoded.
 const maxFormBytes = 3*notes.MaxBytes + 3*address.MaxLength
 
-// positionRoom is what the number of a note and of a step can add to a link.
-const positionRoom = len("note=99&&k=999999")
+// positionLength is what the number of a note and of a step can add to a link.
+const positionLength = len("note=99&&k=999999")
 
 // Handler answers the script of the editor. It stores nothing.
 type Handler struct {
@@ -36,11 +36,11 @@ type Handler struct {
 // review holds what the editor's script needs to know about a draft.
 type review struct {
 	notes.Draft
-	Stops []notePosition `json:"stops"`
-	Text  string         `json:"text"` // the packed notes
-	Path  string         `json:"path"` // of the walkthrough on this server
-	Link  string         `json:"link"` // for others
-	Room  int            `json:"room"` // characters that are left in the link; negative: it is too long
+	Stops     []notePosition `json:"stops"`
+	Text      string         `json:"text"` // the packed notes
+	Path      string         `json:"path"` // of the walkthrough on this server
+	Link      string         `json:"link"` // for others
+	CharsLeft int            `json:"room"` // characters that are left in the link; negative: it is too long
 
 	Percent int `json:"percent"` // how full the link is, rounded up
 }
@@ -67,8 +67,8 @@ func (h *Handler) HandleReview(w http.ResponseWriter, r *http.Request) {
 	answer.Path = h.Path(address.Chapter{Scenario: run.Scenario, Name: address.NoteName(1), Text: answer.Text}.String())
 	own := h.FullURL(r, answer.Path)
 	answer.Link = h.LinkForOthers(r, own)
-	answer.Room = notes.MaxLink - positionRoom - max(len(own), len(answer.Link))
-	answer.Percent = 100 + int(math.Ceil(-100*float64(answer.Room)/notes.MaxLink))
+	answer.CharsLeft = notes.MaxLink - positionLength - max(len(own), len(answer.Link))
+	answer.Percent = 100 + int(math.Ceil(-100*float64(answer.CharsLeft)/notes.MaxLink))
 	if f := analysis.Analyze(h.Replays.Known(), run).Extended; f != nil {
 		run.Schedule = f.Schedule // the timeline has the tail, too
 	}

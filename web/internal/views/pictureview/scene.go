@@ -14,7 +14,7 @@ import (
 const (
 	nameWidth   = 110
 	placesLeft  = margin + nameWidth
-	placesWidth = width - margin - placesLeft
+	placesWidth = cardWidth - margin - placesLeft
 	titleHeight = 28
 	itemHeight  = 58
 	markHeight  = 26

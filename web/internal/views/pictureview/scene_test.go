@@ -31,7 +31,7 @@ func lastStepOf(t *testing.T, trace []byte) subject {
 // drawValue returns the pixels of the only state of a trace, in which the variable x has a value.
 func drawValue(t *testing.T, p *pen, value string) []byte {
 	t.Helper()
-	p.img = image.NewRGBA(box{0, 0, width, leastHeight}.pixels())
+	p.img = image.NewRGBA(box{0, 0, cardWidth, leastHeight}.pixels())
 	p.drawFile(0, lastStepOf(t, fmt.Appendf(nil, `{"vars": ["x"], "states": [{"x": %s}]}`, value)))
 	return p.img.Pix
 }

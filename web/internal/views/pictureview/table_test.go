@@ -46,10 +46,10 @@ func TestColumnHoldsItsLongestWord(t *testing.T) {
 	const word = "NullPointerException"
 	p := newPen()
 	c := p.fitColumn(diagram.Column{Width: 8, Places: []scene.Place{{Items: []scene.Item{{Text: word, Flag: scene.Harm}}}}})
-	room := int(c.Width*smallest) - 3*gap
+	available := int(c.Width*smallest) - 3*gap
 	need := p.measure(style{bold, smallest, ink}, "✕ "+word)
-	if room < need {
-		t.Errorf("the failure has %d pixels, and needs %d", room, need)
+	if available < need {
+		t.Errorf("the failure has %d pixels, and needs %d", available, need)
 	}
 }
 
@@ -84,19 +84,19 @@ func TestNarrowColumnCutsNoWord(t *testing.T) {
 			longest: "committed",
 		},
 	} {
-		room := int(p.fitColumn(c.column).Width*smallest) - 2*gap
+		available := int(p.fitColumn(c.column).Width*smallest) - 2*gap
 		need := p.measure(small, c.longest)
-		if room < need {
-			t.Errorf("%q has %d pixels, and needs %d", c.longest, room, need)
+		if available < need {
+			t.Errorf("%q has %d pixels, and needs %d", c.longest, available, need)
 		}
 	}
 }
 
 func TestNarrowColumnKeepsItsSign(t *testing.T) {
-	const room, height = 160, 100
+	const available, height = 160, 100
 	p := newPen()
-	p.img = image.NewRGBA(box{0, 0, room, height}.pixels())
-	p.drawCaptions(0, []int{0, room}, []diagram.Column{{Title: "Table cache", Sign: "✕ diverged"}})
+	p.img = image.NewRGBA(box{0, 0, available, height}.pixels())
+	p.drawCaptions(0, []int{0, available}, []diagram.Column{{Title: "Table cache", Sign: "✕ diverged"}})
 	if !bytes.Contains(p.img.Pix, []byte{red.R, red.G, red.B, red.A}) {
 		t.Error("the caption has nothing red")
 	}

@@ -56,7 +56,7 @@ func TestTimelineHasTheEventsOfTheCause(t *testing.T) {
 func TestFutilePatchIsNotGreen(t *testing.T) {
 	for query, want := range map[string]bool{"p=limit-order": false, "p=patched": true} {
 		p := newPen()
-		p.img = image.NewRGBA(box{0, 0, width, leastHeight}.pixels())
+		p.img = image.NewRGBA(box{0, 0, cardWidth, leastHeight}.pixels())
 		p.drawTimeline(0, subjectIn(t, hdds16810.Scenario(), query).timeline, "")
 		if got := bytes.Contains(p.img.Pix, []byte{green.R, green.G, green.B, green.A}); got != want {
 			t.Errorf("the timeline of %s has green: %v, want %v", query, got, want)

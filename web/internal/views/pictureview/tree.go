@@ -61,7 +61,7 @@ func (p *pen) drawVariableCards(top int, s subject, nodes []scene.Node) int {
 	if len(nodes) == 0 {
 		return top
 	}
-	each := (width - 2*margin + gap) / len(nodes)
+	each := (cardWidth - 2*margin + gap) / len(nodes)
 	bottom := top
 	ruler := *p
 	ruler.img = nil

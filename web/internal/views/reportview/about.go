@@ -91,7 +91,7 @@ func evidenceClass(p answerPoint) string {
 	switch {
 	case p.Doubt != "":
 		return "w"
-	case p.IsReal():
+	case p.isReal():
 		return "real"
 	}
 	return "dim"

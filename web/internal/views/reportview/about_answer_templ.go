@@ -264,7 +264,7 @@ func (v aboutView) answerLine(line answerLine) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var11 string
-		templ_7745c5c3_Var11, templ_7745c5c3_Err = templ.JoinStringErrs(line.Topic.Label())
+		templ_7745c5c3_Var11, templ_7745c5c3_Err = templ.JoinStringErrs(line.Topic.label())
 		if templ_7745c5c3_Err != nil {
 			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/about_answer.templ`, Line: 62, Col: 26}
 		}
@@ -313,7 +313,7 @@ func (v aboutView) answerPoint(p answerPoint) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var13 string
-		templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs(p.Sentence())
+		templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs(p.sentence())
 		if templ_7745c5c3_Err != nil {
 			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/about_answer.templ`, Line: 72, Col: 19}
 		}
@@ -325,7 +325,7 @@ func (v aboutView) answerPoint(p answerPoint) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if evidence := p.Evidence(); evidence != "" {
+		if evidence := p.evidence(); evidence != "" {
 			{
 				templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer
 				templ_7745c5c3_Buffer := templ.GetBuffer()
@@ -399,7 +399,7 @@ func (v aboutView) answerPoint(p answerPoint) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if p.HasRun() {
+		if p.hasRun() {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 31, "<a href=\"")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -88,7 +88,7 @@ func (v aboutView) claimResult(c engine.Claim, r claims.Row) claimResult {
 		return claimResult{"·", "q", "not checked yet"}
 	case r.Err != nil:
 		return claimResult{"?", "q", "no answer"}
-	case r.Met && len(v.Answer.Against(c)) > 0:
+	case r.Met && len(v.Answer.against(c)) > 0:
 		return limitedClaim
 	case r.Met:
 		return claimResult{"✓", "o", "confirmed"}

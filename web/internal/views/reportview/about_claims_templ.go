@@ -133,7 +133,7 @@ func (v aboutView) claimItem(c engine.Claim, r claims.Row) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		number := claimNumber(c)
-		against := v.Answer.Against(c)
+		against := v.Answer.against(c)
 		result := v.claimResult(c, r)
 		isTested := r.Shown != "" && r.Err == nil && !c.Context()
 		{

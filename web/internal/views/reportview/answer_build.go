@@ -26,8 +26,8 @@ type Answers struct {
 	examples searches.ReportCache[[]places.Citation]
 }
 
-// Of returns the answer about a report. It has no lines for an opened file, or if the model fails.
-func (src *Answers) Of(s *engine.Scenario, snap *searches.Snapshot) (a reportAnswer) {
+// of returns the answer about a report. It has no lines for an opened file, or if the model fails.
+func (src *Answers) of(s *engine.Scenario, snap *searches.Snapshot) (a reportAnswer) {
 	if s.FromFile() {
 		return a
 	}

@@ -54,8 +54,8 @@ func TestCitationsReplayNothingForOtherRuns(t *testing.T) {
 }
 
 func pointsWithRecordings(a reportAnswer) (all []answerPoint) {
-	for _, p := range a.Points() {
-		if p.IsReal() {
+	for _, p := range a.points() {
+		if p.isReal() {
 			all = append(all, p)
 		}
 	}

@@ -170,7 +170,7 @@ func TestSeverityWithoutImpactsIsPlain(t *testing.T) {
 }
 
 func TestFollowUpOf17579HasARun(t *testing.T) {
-	points := answerOf(t, hdds17579.Scenario()).Points()
+	points := answerOf(t, hdds17579.Scenario()).points()
 	i := slices.IndexFunc(points, func(p answerPoint) bool { return p.Topic == topicOtherFixes })
 	if i < 0 {
 		t.Fatal("no point is about the follow-up")
@@ -179,9 +179,9 @@ func TestFollowUpOf17579HasARun(t *testing.T) {
 	if !at.Setup.Is("om2", "term-check-laf-reject") || !strings.Contains(drawnAt(at, at.Step), "client Read: found") {
 		t.Errorf("%s shows:\n%s\nwant om2=term-check-laf-reject and \"client Read: found\"", at, drawnAt(at, at.Step))
 	}
-	if !violates(withPatch(at.Setup), at.Schedule, "fresh-allow-follower") || points[i].IsReal() {
+	if !violates(withPatch(at.Setup), at.Schedule, "fresh-allow-follower") || points[i].isReal() {
 		t.Errorf("the patch alone passes %s, or the evidence is %q, want a violation of fresh-allow-follower and no real run",
-			at, points[i].Evidence())
+			at, points[i].evidence())
 	}
 }
 
@@ -195,7 +195,7 @@ func TestUnsupportedFollowUpIsDoubted(t *testing.T) {
 		"follow-up: x; preset limit; set om*=term-check-laf-reject; then zz9": "no event",
 		"follow-up: x; preset limit; set colour=red":                          "colour",
 	} {
-		if p := pointOf(t, s, text); !strings.Contains(p.Doubt, want) || (want == "") != (p.Doubt == "") || p.HasRun() != (want == "") {
+		if p := pointOf(t, s, text); !strings.Contains(p.Doubt, want) || (want == "") != (p.Doubt == "") || p.hasRun() != (want == "") {
 			t.Errorf("%q has the doubt %q, want %q", text, p.Doubt, want)
 		}
 	}

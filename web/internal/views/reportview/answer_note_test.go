@@ -16,8 +16,8 @@ func TestStalledReadIsOnlyANote(t *testing.T) {
 	const stalledRun = "p=limit-terms"
 	s := hdds17579.Scenario()
 	answer := answerOf(t, s)
-	points := answer.Points()
-	i := slices.IndexFunc(points, func(p answerPoint) bool { return p.HasRun() && strings.Contains(p.Run.String(), stalledRun) })
+	points := answer.points()
+	i := slices.IndexFunc(points, func(p answerPoint) bool { return p.hasRun() && strings.Contains(p.Run.String(), stalledRun) })
 	if i < 0 {
 		t.Fatalf("no point of the Report links to %s", stalledRun)
 	}

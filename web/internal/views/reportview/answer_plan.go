@@ -117,7 +117,7 @@ func isRegression(setup engine.Setup, events engine.Schedule) bool {
 }
 
 // resolveAndReplay looks up what the entry names, and replays its preset.
-func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, fixRule string) (err error) {
+func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, fixProperty string) (err error) {
 	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == r.preset })
 	switch {
 	case i >= 0:
@@ -130,7 +130,7 @@ func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, f
 	case r.search == "":
 		return errors.New("it names no preset and no search")
 	}
-	r.property = cmp.Or(r.property, fixRule)
+	r.property = cmp.Or(r.property, fixProperty)
 	if r.search != "" {
 		if r.setup, err = s.Setup(r.search); err != nil {
 			return err

@@ -19,11 +19,11 @@ func TestRefutedPatchIsNotFixed(t *testing.T) {
 		}
 		h := unsearchedHandler(t, s)
 		searchAll(t, h, s)
-		a := h.Answers.Of(s, h.Snapshot(s))
+		a := h.Answers.of(s, h.Snapshot(s))
 		isRefutation := func(p answerPoint) bool {
 			return p.line() == topicLeaves && p.Method == bySearch && p.Run.Setup == PatchedSetup(s) && p.Run.Preset == ""
 		}
-		if a.Verdict.Tone != fix.Bad || !slices.ContainsFunc(a.Points(), isRefutation) {
+		if a.Verdict.Tone != fix.Bad || !slices.ContainsFunc(a.points(), isRefutation) {
 			t.Errorf("with answer.txt: %v; below %+v stands no counterexample", hasAnswerFile, a.Verdict)
 		}
 		if slices.Contains(topicsOf(a), topicFixes) {

@@ -46,27 +46,27 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 	var news, known strings.Builder
 	clauses := map[answerTopic][]string{}
 	commands := map[answerTopic]string{}
-	for _, p := range a.Points() {
+	for _, p := range a.points() {
 		if p.Short == "-" || p.Kind == fix.Note && p.Short == "" {
 			continue // a ticket omits this point
 		}
 		line := p.ticketLine()
 		command := ""
 		isNewOrUnlisted := p.IsNew || p.isUnlisted
-		if url == "" && isNewOrUnlisted && p.HasRun() {
+		if url == "" && isNewOrUnlisted && p.hasRun() {
 			command = "  " + m.code + `viz step "` + p.Run.String() + `"` + m.code + "\n"
 		}
 		switch {
 		case p.IsNew && p.Kind != fix.OtherBug:
 			news.WriteString(m.bullet + m.escape(sentences.Sentence(p.ticketClause(build))) + "\n" + command)
-		case p.HasRun() || p.Doubt != "" || p.outside != "":
+		case p.hasRun() || p.Doubt != "" || p.outside != "":
 			clauses[line] = append(clauses[line], p.ticketClause(build))
 			commands[line] += command
 		}
 	}
 	for _, line := range lineOrder {
 		if clauses[line] != nil {
-			label := cmp.Or(ticketLabels[line], line.Label())
+			label := cmp.Or(ticketLabels[line], line.label())
 			known.WriteString(m.bullet + m.formatLabel(label) + " " + m.escape(strings.Join(clauses[line], "; ")) + ".\n" + commands[line])
 		}
 	}
@@ -128,8 +128,8 @@ func (m ticketMarkup) formatLabel(label string) string { return m.strong + label
 
 // mainBuild returns the build of the first point that was shown on a real build, or "".
 func (a reportAnswer) mainBuild() string {
-	for _, p := range a.Points() {
-		if p.IsReal() {
+	for _, p := range a.points() {
+		if p.isReal() {
 			return p.Real.Build
 		}
 	}
@@ -152,7 +152,7 @@ func (p answerPoint) ticketClause(mainBuild string) string {
 		return says + " (not confirmed)"
 	case p.Real.Build == mainBuild:
 		return says
-	case p.IsReal():
+	case p.isReal():
 		return says + " (on " + p.Real.Build + ")"
 	}
 	return says + " (model only)"

@@ -29,8 +29,8 @@ func TestTextWithoutLinkReplaysNewFindings(t *testing.T) {
 	for _, s := range all {
 		a := answerOf(t, s)
 		var want []string
-		for _, p := range a.Points() {
-			if p.IsNew && p.HasRun() && p.Short != "-" && (p.Kind != fix.Note || p.Short != "") {
+		for _, p := range a.points() {
+			if p.IsNew && p.hasRun() && p.Short != "-" && (p.Kind != fix.Note || p.Short != "") {
 				want = append(want, p.Run.String())
 			}
 		}
@@ -58,7 +58,7 @@ func TestTextWithoutLinkReplaysNewFindings(t *testing.T) {
 
 func TestTextListsNoteOnFixAsFixed(t *testing.T) {
 	text := answerOf(t, hdds17579.Scenario()).Text(jiraMarkup(), "")
-	if !regexp.MustCompile(topicFixes.Label() + `:.*BUCKET_NOT_FOUND`).MatchString(text) {
+	if !regexp.MustCompile(topicFixes.label() + `:.*BUCKET_NOT_FOUND`).MatchString(text) {
 		t.Error(text)
 	}
 }

@@ -126,7 +126,7 @@ func isCovered(setup engine.Setup, property string, points []answerPoint) bool {
 		return true
 	}
 	return slices.ContainsFunc(alike, func(p answerPoint) bool {
-		return p.HasRun() && p.Run.Setup == withPatch(p.Run.Setup) && violates(setup, p.Run.Schedule, property)
+		return p.hasRun() && p.Run.Setup == withPatch(p.Run.Setup) && violates(setup, p.Run.Schedule, property)
 	})
 }
 

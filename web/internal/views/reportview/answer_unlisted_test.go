@@ -13,13 +13,13 @@ import (
 const saysNothingKnown = "nothing that we know of"
 
 func hasPlaceholder(a reportAnswer) bool {
-	return slices.ContainsFunc(a.Points(), func(p answerPoint) bool { return p.Says == saysNothingKnown })
+	return slices.ContainsFunc(a.points(), func(p answerPoint) bool { return p.Says == saysNothingKnown })
 }
 
 // failuresWithTwoElections returns the points whose runs violate the ticket's property with the patch.
 func failuresWithTwoElections(a reportAnswer) []answerPoint {
-	return slices.DeleteFunc(a.Points(), func(p answerPoint) bool {
-		return !p.HasRun() || p.Run.Setup != withPatch(p.Run.Setup) || !violates(p.Run.Setup, p.Run.Schedule, "once")
+	return slices.DeleteFunc(a.points(), func(p answerPoint) bool {
+		return !p.hasRun() || p.Run.Setup != withPatch(p.Run.Setup) || !violates(p.Run.Setup, p.Run.Schedule, "once")
 	})
 }
 
@@ -87,14 +87,14 @@ func TestSecondFixGetsAVerdict(t *testing.T) {
 		"search partial":                   "lacks the patch",
 	} {
 		a := searchedView(t, purgeModel("fixes: x; headline everything; "+evidence, declare)).Answer
-		p := a.Points()[slices.IndexFunc(a.Points(), func(p answerPoint) bool { return p.Says == "x" })]
+		p := a.points()[slices.IndexFunc(a.points(), func(p answerPoint) bool { return p.Says == "x" })]
 		if !strings.Contains(p.Doubt, wantDoubt) || (p.Doubt == "") != (wantDoubt == "") {
 			t.Errorf("%s has the doubt %q, want %q", evidence, p.Doubt, wantDoubt)
 		}
 		if wantDoubt != "" {
 			continue
 		}
-		if p.Method != bySearch || !p.HasRun() || !p.Run.Setup.Is("om1", "idempotent") {
+		if p.Method != bySearch || !p.hasRun() || !p.Run.Setup.Is("om1", "idempotent") {
 			t.Errorf("%s rests on %q and links to %+v, want a search and a run with om1=idempotent", evidence, p.Method, p.Run)
 		}
 		if p.line() == topicFixes || p.ticketLine() == topicFixes || strings.Contains(a.Verdict.Says, "everything") {

@@ -24,9 +24,9 @@ func (v checkView) patchAnswer() (answer fix.Sign) {
 		return answer
 	}
 	isOtherBug := func(p answerPoint) bool {
-		return p.Kind == fix.OtherBug && p.reservationLabel() != "" && p.HasRun() && p.Run.Setup == withPatch(p.Run.Setup)
+		return p.Kind == fix.OtherBug && p.reservationLabel() != "" && p.hasRun() && p.Run.Setup == withPatch(p.Run.Setup)
 	}
-	if v.Summary.Standing == grid.Fixed && slices.ContainsFunc(v.Answer.Points(), isOtherBug) {
+	if v.Summary.Standing == grid.Fixed && slices.ContainsFunc(v.Answer.points(), isOtherBug) {
 		answer.Says += " Another bug remains."
 	}
 	// The grid has no row for a latent defect, or for a liveness property whose search is inconclusive.
@@ -43,10 +43,10 @@ func (v checkView) patchAnswer() (answer fix.Sign) {
 func (v checkView) failsInOtherSettings() bool {
 	isFailure := func(p answerPoint) bool {
 		countsAgainst := p.reservationLabel() != "" && p.Kind != fix.StatedCost && p.Kind != fix.OtherBug
-		return countsAgainst && p.HasRun() && p.Run.Setup == withPatch(p.Run.Setup)
+		return countsAgainst && p.hasRun() && p.Run.Setup == withPatch(p.Run.Setup)
 	}
 	exception, ok := v.exceptionOf(v.Table.Shared(v.searchResultOf))
-	return slices.ContainsFunc(v.Answer.Points(), isFailure) || ok && exception.IsFailure()
+	return slices.ContainsFunc(v.Answer.points(), isFailure) || ok && exception.IsFailure()
 }
 
 // firstSentence returns a verdict without the findings and the counts that follow it.
@@ -91,5 +91,5 @@ func (v checkView) describeBounds() string {
 
 // canTryOwnPatch reports whether the drivers of real Ozone have recorded this report, and so can run a reader's patch.
 func (v checkView) canTryOwnPatch() bool {
-	return systems.IsOzone(v.Setup.Scenario()) && slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool { return p.Real.Citation != "" })
+	return systems.IsOzone(v.Setup.Scenario()) && slices.ContainsFunc(v.Answer.points(), func(p answerPoint) bool { return p.Real.Citation != "" })
 }

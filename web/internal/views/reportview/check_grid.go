@@ -114,8 +114,8 @@ func (v checkView) newGridView() (view gridView) {
 
 // pointURL returns the URL that plays the run of a row's first point, or "" if it has none.
 func (v checkView) pointURL(row grid.Row) string {
-	for _, p := range v.Answer.Points() {
-		if row.Points != nil && p.Says == row.Points[0] && p.HasRun() && p.Doubt == "" {
+	for _, p := range v.Answer.points() {
+		if row.Points != nil && p.Says == row.Points[0] && p.hasRun() && p.Doubt == "" {
 			return v.Places.Href(p.Run) + places.WatchFragment
 		}
 	}

@@ -48,7 +48,7 @@ func (v checkView) reservations() []reservation {
 	all = append(all, v.Answer.reservations(v.Places, func(p answerPoint) bool { return !p.isMixedRegression() && !v.isInGrid(p) })...)
 	v.containFailure(func() {
 		for _, f := range v.Table.Shared(v.searchResultOf) {
-			isTold := slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool { return v.tellsOf(p, f) })
+			isTold := slices.ContainsFunc(v.Answer.points(), func(p answerPoint) bool { return v.tellsOf(p, f) })
 			if !isTold && !(f.IsFailure() && v.Grid.HasRowFor(f.Run.Setup, f.Property)) {
 				r := v.resultOfFinding(f)
 				all = addReservation(all, reservation{label: sharedLabel}, reservationClause{says: sentences.Sentence(r.Says), href: r.Href})
@@ -89,7 +89,7 @@ func (v checkView) upgradeReservations() []reservation {
 // change more settings than the finding's setup does, provided that the point's property is violated in the
 // finding's setup too.
 func (v checkView) tellsOf(p answerPoint, f checktable.Finding) bool {
-	if p.reservationLabel() == "" || !p.HasRun() || f.Run.Scenario == nil {
+	if p.reservationLabel() == "" || !p.hasRun() || f.Run.Scenario == nil {
 		return false
 	}
 	if p.Run.Setup == f.Run.Setup {

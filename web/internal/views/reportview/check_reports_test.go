@@ -75,7 +75,7 @@ func TestFailureThatUnpatchedHasTooIsNotWorse(t *testing.T) {
 
 func TestCostsNameTheWrites(t *testing.T) {
 	for _, id := range []string{"hdds-17458", "hdds-17579"} {
-		points := checkOf(t, id).Answer.Points()
+		points := checkOf(t, id).Answer.points()
 		cost := points[slices.IndexFunc(points, func(p answerPoint) bool { return p.Kind == fix.StatedCost })]
 		for _, words := range []string{cost.Says, cost.Short, cost.Brief} {
 			if !strings.Contains(words, "write") {
@@ -87,7 +87,7 @@ func TestCostsNameTheWrites(t *testing.T) {
 
 func TestRollingUpgradeOf16810IsAStatedLimit(t *testing.T) {
 	isStatedUpgrade := func(p answerPoint) bool { return p.Run.Preset == "mixed" && p.line() == topicStated }
-	if !slices.ContainsFunc(checkOf(t, "hdds-16810").Answer.Points(), isStatedUpgrade) {
+	if !slices.ContainsFunc(checkOf(t, "hdds-16810").Answer.points(), isStatedUpgrade) {
 		t.Error("the rolling upgrade is not among the stated limits")
 	}
 }
@@ -110,11 +110,11 @@ func TestGapsAreNewOrKnown(t *testing.T) {
 
 // The recording of the wait hands over no later entry, so it cannot show that later writes wait.
 func TestLaterWritesOf17458WaitInTheModelOnly(t *testing.T) {
-	points := checkOf(t, "hdds-17458").Answer.Points()
+	points := checkOf(t, "hdds-17458").Answer.points()
 	cost := points[slices.IndexFunc(points, func(p answerPoint) bool { return p.Kind == fix.StatedCost })]
 	for _, words := range []string{cost.Says, cost.Short, cost.Brief} {
 		if _, later, _ := strings.Cut(words, "later write"); !strings.Contains(later, "(model only)") {
-			t.Errorf("%q has the evidence %q, want \"(model only)\" after \"later write\" in those words", words, cost.Evidence())
+			t.Errorf("%q has the evidence %q, want \"(model only)\" after \"later write\" in those words", words, cost.evidence())
 		}
 	}
 }
@@ -122,7 +122,7 @@ func TestLaterWritesOf17458WaitInTheModelOnly(t *testing.T) {
 func TestOverlapOf16832IsAFindingAndABound(t *testing.T) {
 	const exception, overlap = "NullPointerException", "during a bootstrap"
 	v := checkOf(t, "hdds-16832")
-	points := v.Answer.Points()
+	points := v.Answer.points()
 	i := slices.IndexFunc(points, func(p answerPoint) bool { return strings.Contains(p.Says, exception) })
 	if i < 0 || strings.Contains(v.Answer.Caveat, exception) {
 		t.Fatalf("the finding is missing, or is in the caveat %q", v.Answer.Caveat)
@@ -131,13 +131,13 @@ func TestOverlapOf16832IsAFindingAndABound(t *testing.T) {
 	if finding.Doubt != "" {
 		t.Errorf("the finding has the doubt %q, want none", finding.Doubt)
 	}
-	if finding.IsReal() {
+	if finding.isReal() {
 		t.Error("the finding cites a real run, want none")
 	}
-	if finding.HasRun() {
+	if finding.hasRun() {
 		t.Errorf("the finding links the run %s, want none", finding.Run)
 	}
-	if finding.Evidence() == "" {
+	if finding.evidence() == "" {
 		t.Error("the finding names no evidence, want some")
 	}
 	if bounds := wordsOf(t, v.Fragment(), "bounds"); !strings.Contains(bounds, overlap) {

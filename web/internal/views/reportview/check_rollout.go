@@ -57,8 +57,8 @@ func (v checkView) patchAdvice() upgradeAdvice {
 // mixedRemark returns the author's remark on upgrades, and names the other fixes with which a partial upgrade adds the
 // same failure. Without that, they would look safer than the patch.
 func (v checkView) mixedRemark() string {
-	i := slices.IndexFunc(v.Answer.Points(), answerPoint.isMixedRegression)
-	sharers := v.Answer.Points()[i].sharedBy
+	i := slices.IndexFunc(v.Answer.points(), answerPoint.isMixedRegression)
+	sharers := v.Answer.points()[i].sharedBy
 	says := ""
 	switch {
 	case len(sharers) == 1:
@@ -73,7 +73,7 @@ func (v checkView) mixedRemark() string {
 
 // hasMixedRegression reports whether a point of the report shows a failure that comes with a partial upgrade.
 func (v checkView) hasMixedRegression() bool {
-	return slices.ContainsFunc(v.Answer.Points(), answerPoint.isMixedRegression)
+	return slices.ContainsFunc(v.Answer.points(), answerPoint.isMixedRegression)
 }
 
 // advise returns what the table shows about an upgrade. name is what its sentences call the fix.
@@ -148,16 +148,16 @@ func (v checkView) isEnough(u rollout.Upgrade, nodes []string) bool {
 
 // candidateVerdicts returns what the report says that another fix removes, and whether the evidence agrees.
 func (v checkView) candidateVerdicts(candidate rollout.Upgrade) (all []reservation) {
-	for _, p := range v.Answer.Points() {
+	for _, p := range v.Answer.points() {
 		if p.Topic != topicOtherFixes || p.setup == (engine.Setup{}) || !candidate.Complete().Has(p.setup) {
 			continue
 		}
 		verdict := reservation{label: "Confirmed"}
-		clause := reservationClause{says: p.Sentence()}
+		clause := reservationClause{says: p.sentence()}
 		if p.Doubt != "" {
 			verdict = reservation{label: "Not confirmed", isUrgent: p.Doubt != notChecked}
 			clause.says += " " + sentences.Sentence("but "+p.Doubt)
-		} else if p.HasRun() {
+		} else if p.hasRun() {
 			clause.href = v.Places.Href(p.Run) + places.WatchFragment
 		}
 		all = addReservation(all, verdict, clause)

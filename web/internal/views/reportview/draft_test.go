@@ -18,8 +18,8 @@ func TestPresetWithoutTitleHasWords(t *testing.T) {
 		{Name: "limit", Events: clustertest.FailingRun, Headline: "durable", Setup: clustertest.FailingMix},
 	}
 	runs := map[string]bool{}
-	for _, p := range searchedView(t, kit.Ready(declared)).Answer.Points() {
-		if !p.HasRun() || p.isAboutFix() {
+	for _, p := range searchedView(t, kit.Ready(declared)).Answer.points() {
+		if !p.hasRun() || p.isAboutFix() {
 			continue
 		}
 		runs[p.Run.Preset] = true

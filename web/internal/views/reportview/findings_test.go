@@ -17,7 +17,7 @@ func TestExportedFindingsAgreeWithCheck(t *testing.T) {
 		for _, f := range findings.Of(s) {
 			exported = append(exported, f.Label+" | "+f.Headline+" | "+f.Build)
 		}
-		for _, p := range answerOf(t, s).Points() {
+		for _, p := range answerOf(t, s).points() {
 			if label := p.reservationLabel(); label != "" {
 				checked = append(checked, label+" | "+p.Brief+" | "+p.Real.Build)
 			}

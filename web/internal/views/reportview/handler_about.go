@@ -26,10 +26,10 @@ func (h *AboutHandler) AboutPage() http.HandlerFunc {
 		rows, more := h.Pool.Claims(sc)
 		v := aboutView{
 			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "pages.css"),
-			Places: h.Places, Scenario: sc, Answer: h.Answers.Of(sc, h.Snapshot(sc)), Rows: rows, More: more,
+			Places: h.Places, Scenario: sc, Answer: h.Answers.of(sc, h.Snapshot(sc)), Rows: rows, More: more,
 			failure: h.pictures.Get(sc, func(sc *engine.Scenario) failurePicture { return drawFailure(h.Places, h.Failures, sc) }),
 		}
-		v.Share = v.Answer.Share(h.Env, r, sc, h.About(sc))
+		v.Share = v.Answer.share(h.Env, r, sc, h.About(sc))
 		v.Here = h.PrintedURL(r, h.About(sc))
 		return v
 	}

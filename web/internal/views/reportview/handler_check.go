@@ -50,7 +50,7 @@ func (h *CheckHandler) CheckPage() http.HandlerFunc {
 func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 	sc := setup.Scenario()
 	snap := h.Snapshot(sc)
-	report := h.Answers.Of(sc, snap)
+	report := h.Answers.of(sc, snap)
 	table := snap.Table()
 	judged := snap.JudgePatch(func(u engine.Setup) (explore.Result, bool) {
 		status := snap.Watch(u)
@@ -86,7 +86,7 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 		report.onCheck = &checkFindings{headline: v.patchAnswer().Says, grid: v.gridView}
 		v.containFailure(func() { report.onCheck.upgradeAdvice = v.patchAdvice().String() })
 	}
-	v.Share = report.Share(h.Env, r, sc, h.Check(setup))
+	v.Share = report.share(h.Env, r, sc, h.Check(setup))
 	v.Here = h.PrintedURL(r, h.Check(setup))
 	return v
 }

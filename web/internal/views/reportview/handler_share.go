@@ -8,9 +8,9 @@ import (
 	"interleave/web/internal/page"
 )
 
-// Share returns the Share menu of the page of s at href, with the answer as text if s has one. The text has links only
+// share returns the Share menu of the page of s at href, with the answer as text if s has one. The text has links only
 // if others can open them.
-func (a reportAnswer) Share(e *httpx.Env, r *http.Request, s *engine.Scenario, href string) page.ReportShare {
+func (a reportAnswer) share(e *httpx.Env, r *http.Request, s *engine.Scenario, href string) page.ReportShare {
 	share := page.ReportShare{Reach: e.LinkReach(r, s), Link: e.FullURL(r, href)}
 	if a.Lines == nil {
 		return share

@@ -25,7 +25,7 @@ type reservationClause struct {
 
 // reservations returns what speaks against the patch, the urgent ones first. isShown selects the points.
 func (a reportAnswer) reservations(p *places.Places, isShown func(answerPoint) bool) (all []reservation) {
-	for _, point := range a.Points() {
+	for _, point := range a.points() {
 		label := point.reservationLabel()
 		if label == "" || !isShown(point) {
 			continue
@@ -34,7 +34,7 @@ func (a reportAnswer) reservations(p *places.Places, isShown func(answerPoint) b
 			label += ", in the ticket"
 		}
 		clause := reservationClause{says: sentences.Sentence(point.Brief)}
-		if point.HasRun() {
+		if point.hasRun() {
 			clause.href = p.Href(point.Run) + places.WatchFragment
 		}
 		all = addReservation(all, reservation{label: label, line: point.line(), isUrgent: point.isUrgent()}, clause)
@@ -44,7 +44,7 @@ func (a reportAnswer) reservations(p *places.Places, isShown func(answerPoint) b
 
 // tag returns the label for a place without the clauses, where "Not fixed" would seem to mean the ticket's bug.
 func (r reservation) tag() string {
-	if r.label == topicLeaves.Label() {
+	if r.label == topicLeaves.label() {
 		return "Another failure remains"
 	}
 	return r.label
@@ -104,5 +104,5 @@ func (p answerPoint) isUrgent() bool {
 // isMixedRegression reports whether the point shows a failure that comes with a partial upgrade.
 func (p answerPoint) isMixedRegression() bool {
 	isRegression := p.Topic == topicWorsens && p.isUrgent() && p.reservationLabel() != ""
-	return isRegression && p.HasRun() && p.Run.Setup != withPatch(p.Run.Setup)
+	return isRegression && p.hasRun() && p.Run.Setup != withPatch(p.Run.Setup)
 }

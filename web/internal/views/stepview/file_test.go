@@ -36,7 +36,7 @@ func openFiles(t *testing.T, files ...recorded.File) *engine.Scenario {
 // renderStep returns the markup of a step of an opened file.
 func renderStep(t *testing.T, s *engine.Scenario, step int) string {
 	reader := newPageReader(t, s)
-	return reader.render(View(reader.pageAt(address.Of(s, s.Default(), s.Run).At(step))))
+	return reader.render(view(reader.pageAt(address.Of(s, s.Default(), s.Run).At(step))))
 }
 
 // filePage returns the page of the last step of some files of package recorded.

@@ -74,7 +74,7 @@ func (h *Handler) sendStepAhead(w http.ResponseWriter, r *http.Request) error {
 		return source.Err()
 	}
 	stopSearching() // the templates get only the results that are known, as they do for a click
-	h.RenderFragment(w, r, at, View(p))
+	h.RenderFragment(w, r, at, view(p))
 	return nil
 }
 
@@ -82,9 +82,9 @@ func (h *Handler) sendNothing(w http.ResponseWriter, r *http.Request) {
 	h.Send(w, r, http.StatusOK, "text/plain; charset=utf-8", nil)
 }
 
-// SettledPage is like [Handler.NewPage], but waits up to pageSearchWait for the searches that tell
+// settledPage is like [Handler.NewPage], but waits up to pageSearchWait for the searches that tell
 // how the run ends, if they can begin at once. On a static site it does not wait.
-func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
+func (h *Handler) settledPage(r *http.Request, a address.Address) *Page {
 	if h.IsStatic() { // a static site needs JavaScript, which fetches the results later
 		return h.NewPage(r, a)
 	}
@@ -94,7 +94,7 @@ func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 	return h.newPage(r, h.Replays.Searching(ctx, searches.Now), a)
 }
 
-// QueuedPage is like [Handler.SettledPage], but also waits for its turn in the search queue. It is for responses
+// QueuedPage is like [Handler.settledPage], but also waits for its turn in the search queue. It is for responses
 // that cannot fetch the results later. isPending reports that a search had still not finished when the time ran out.
 func (h *Handler) QueuedPage(r *http.Request, a address.Address) (p *Page, isPending bool) {
 	ctx, cancel := context.WithTimeout(r.Context(), h.ScaleTimeout(pageSearchWait))

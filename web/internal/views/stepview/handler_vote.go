@@ -28,7 +28,7 @@ func (h *Handler) VotePage() http.HandlerFunc {
 		},
 		OwnNote:   allowedKey,
 		Canonical: func(address.Address) string { return "" },
-		Document:  func(r *http.Request, a address.Address) templ.Component { return Document(build(r, a)) },
-		Fragment:  func(r *http.Request, a address.Address) templ.Component { return View(build(r, a)) },
+		Document:  func(r *http.Request, a address.Address) templ.Component { return document(build(r, a)) },
+		Fragment:  func(r *http.Request, a address.Address) templ.Component { return view(build(r, a)) },
 	})
 }

@@ -25,10 +25,10 @@ import (
 	"interleave/web/internal/views/stepview/topbar"
 )
 
-// Document renders the whole step page.
+// document renders the whole step page.
 //
 //go:noinline
-func Document(p *Page) templ.Component {
+func document(p *Page) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -57,7 +57,7 @@ func Document(p *Page) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = View(p).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = view(p).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -117,11 +117,11 @@ func Document(p *Page) templ.Component {
 	})
 }
 
-// View is the part of the page that changes from step to step: the headline, the diagram, the panel
+// view is the part of the page that changes from step to step: the headline, the diagram, the panel
 // and the timeline.
 //
 //go:noinline
-func View(p *Page) templ.Component {
+func view(p *Page) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -9,7 +9,7 @@
 //   - An experiment: a grid of runs to try. Each cell of the grid is a trial.
 //
 // A chapter can have both a question and a move. The reader's choice is then a guess until the move is made.
-// The address of a chapter holds all that the reader has done in it. Begin with [View.Chapter].
+// The address of a chapter holds all that the reader has done in it. Begin with [View.chapter].
 package walkthroughview
 
 import (
@@ -48,9 +48,9 @@ type Page struct {
 	diagram *diagram.Diagram
 }
 
-// Chapter builds the page for an address that Resolve has returned. link turns a path into a full
+// chapter builds the page for an address that Resolve has returned. link turns a path into a full
 // URL.
-func (v View) Chapter(whole *walkthrough.Walkthrough, at address.Chapter, link func(string) string, short page.ShortForm) Page {
+func (v View) chapter(whole *walkthrough.Walkthrough, at address.Chapter, link func(string) string, short page.ShortForm) Page {
 	l := v.newShownChapter(whole, at)
 	state := l.shownState()
 	state.Left = l.returnAddress()

@@ -55,7 +55,7 @@ func TestLinkToStrips(t *testing.T) {
 	}
 }
 
-func TestWay(t *testing.T) {
+func TestPlaybackRange(t *testing.T) {
 	open := walkthroughs(t)
 	for chapter, want := range map[string]playback{
 		"harm":                 {from: 15, to: 15},
@@ -138,7 +138,7 @@ func TestWalkthroughWithoutFile(t *testing.T) {
 		{About: walkthrough.About{Name: "two"}, N: 2, Title: "Two", Shown: walkthrough.NewPart(run, "Second.", "om2/answer/4")},
 	}}
 	second := address.Chapter{Scenario: run.Scenario, Name: "two"}
-	p := l.View.Chapter(built, second, func(path string) string { return path }, page.ShortForm{})
+	p := l.View.chapter(built, second, func(path string) string { return path }, page.ShortForm{})
 	var html strings.Builder
 	if err := p.Fragment().Render(t.Context(), &html); err != nil {
 		t.Fatal(err)

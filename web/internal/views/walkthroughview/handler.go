@@ -84,7 +84,7 @@ func (h *Handler) ChapterPage() http.HandlerFunc {
 			return h.newNotePage(r, c)
 		}
 		link := func(path string) string { return h.FullURL(r, path) }
-		p := h.view.Chapter(c.whole, c.at, link, h.ShortLinkForm())
+		p := h.view.chapter(c.whole, c.at, link, h.ShortLinkForm())
 		p.Here = h.PrintedURL(r, h.Path(c.at.String()))
 		p.Share.Alone = h.ShareCommand(r)
 		p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
@@ -123,7 +123,7 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 	if err != nil {
 		return resolvedChapter{}, err
 	}
-	to, note, ok := Resolve(at, whole)
+	to, note, ok := resolve(at, whole)
 	if !ok {
 		detail := fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, engine.Quote(at.Name))
 		begin := page.NavLink{Label: "Begin the walkthrough", Href: h.FirstChapterURL(at.Scenario, at.Short)}
@@ -138,7 +138,7 @@ func (h *Handler) WorksheetPage() http.HandlerFunc {
 		worksheet, _ := h.view.handoutURLs(c.at, c.whole)
 		return worksheet
 	}
-	return h.handoutPage("worksheet", at, Handout.Worksheet)
+	return h.handoutPage("worksheet", at, Handout.worksheet)
 }
 
 // NotesPage returns the handler of the speaker's notes.
@@ -147,7 +147,7 @@ func (h *Handler) NotesPage() http.HandlerFunc {
 		_, notes := h.view.handoutURLs(c.at, c.whole)
 		return notes
 	}
-	return h.handoutPage("speaker’s notes", at, Handout.Notes)
+	return h.handoutPage("speaker’s notes", at, Handout.notes)
 }
 
 // handoutPage returns the handler of a document to print.

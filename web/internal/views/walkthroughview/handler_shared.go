@@ -27,7 +27,7 @@ func resolveNotesChapter(at address.Chapter) (resolvedChapter, error) {
 			About: walkthrough.About{Name: address.NoteName(i + 1)}, N: i + 1, Title: stop.PlainTitle(), Shown: walkthrough.Part{At: stop.State},
 		})
 	}
-	to, _, ok := Resolve(at, whole)
+	to, _, ok := resolve(at, whole)
 	if !ok {
 		detail := fmt.Sprintf("The last note of this link is number %d.", len(stops))
 		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is no such note", detail)

@@ -16,10 +16,10 @@ import (
 	"interleave/web/internal/page"
 )
 
-// Worksheet renders the questions. Their answers are folded, so they are printed only on request.
+// worksheet renders the questions. Their answers are folded, so they are printed only on request.
 //
 //go:noinline
-func (h Handout) Worksheet() templ.Component {
+func (h Handout) worksheet() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -425,11 +425,11 @@ func (h Handout) glossarySection() templ.Component {
 	})
 }
 
-// Notes renders what a speaker says and asks in each chapter. Its script follows the chapter that
+// notes renders what a speaker says and asks in each chapter. Its script follows the chapter that
 // is being presented.
 //
 //go:noinline
-func (h Handout) Notes() templ.Component {
+func (h Handout) notes() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

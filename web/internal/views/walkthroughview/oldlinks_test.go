@@ -29,7 +29,7 @@ func TestChangedQuestionKeepsState(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		to, note, _ := Resolve(at, whole)
+		to, note, _ := resolve(at, whole)
 		if got := (View{}).newShownChapter(whole, to).digest(); got != wantDigest {
 			t.Errorf("%s leads to %s with the state %s, want %s", link, to, got, wantDigest)
 		}
@@ -59,7 +59,7 @@ func TestFormerChapters(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if to, note, _ := Resolve(at, whole); to.String() != "/s/"+c.want || (note != "") != c.hasNote {
+		if to, note, _ := resolve(at, whole); to.String() != "/s/"+c.want || (note != "") != c.hasNote {
 			t.Errorf("%s leads to %s with the notice %q, want /s/%s and a notice: %v", c.link, to, note, c.want, c.hasNote)
 		}
 	}

@@ -71,7 +71,7 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 	drawn := diagram.New(c.at.Scenario, v.Replays.Replay(stop.State.Setup, stop.State.Schedule), stop.State.Step, stop.State.Step)
 	c.whole.Chapters[i].Shown = walkthrough.NewPart(stop.State, "", stop.Cells(drawn.Scene)...)
 
-	p := notePage{Page: v.Chapter(c.whole, c.at, link, short), stop: stop}
+	p := notePage{Page: v.chapter(c.whole, c.at, link, short), stop: stop}
 	p.chapter.notedPlaces = stop.PlacesIn(drawn.Scene)
 	step := stepview.NewPage(steprun.New(v.Places, v.Replays, p.chapter.shownState(), v.OnPanic), "", short)
 	p.verdict = step.Headline.State()

@@ -31,15 +31,15 @@ func (v View) newShownChapter(whole *walkthrough.Walkthrough, at address.Chapter
 	return shownChapter{View: v, Chapter: version.Chapters[i], whole: whole, version: version, index: i, at: at}
 }
 
-// Resolve returns the canonical address of the chapter that at refers to, with the chapter's name.
+// resolve returns the canonical address of the chapter that at refers to, with the chapter's name.
 // It drops the digest, and an answer or a step that the chapter no longer has. note is a warning if
 // an older link may have shown another state or question. ok is false for an unknown name.
-func Resolve(at address.Chapter, whole *walkthrough.Walkthrough) (to address.Chapter, note string, ok bool) {
+func resolve(at address.Chapter, whole *walkthrough.Walkthrough) (to address.Chapter, note string, ok bool) {
 	version := whole.Version(at.Short)
 	i, exact := walkthrough.Find(version.Abouts(), at)
 	if i < 0 && at.Short { // it is in the long version alone
 		at.Short = false
-		return Resolve(at, whole)
+		return resolve(at, whole)
 	}
 	if i < 0 {
 		return at, "", false

@@ -46,7 +46,7 @@ func Load(p *app.Program, manual func() web.Manual) *cobra.Command {
 	}
 	cmd.Flags().StringVar(&plan.Server, "server", "", "`URL` of a server on this machine. By default the command starts its own")
 	cmd.Flags().IntVar(&plan.Classrooms, "rooms", 1, "number of classes")
-	cmd.Flags().IntVar(&plan.Followers, "followers", 1000, "number of students in each class")
+	cmd.Flags().IntVar(&plan.Students, "followers", 1000, "number of students in each class")
 	cmd.Flags().DurationVar(&plan.For, "for", 5*time.Second, "duration of the test")
 	cmd.Flags().DurationVar(&plan.Every, "every", 0, "time between steps. With 0, step as soon as every student has the previous step")
 	return cmd
@@ -55,10 +55,10 @@ func Load(p *app.Program, manual func() web.Manual) *cobra.Command {
 // validateLoadPlan returns an error if a flag of viz load is out of range.
 func validateLoadPlan(p crowd.Plan) error {
 	switch {
-	case p.Classrooms < 1 || p.Followers < 1:
-		return fmt.Errorf("--rooms %d --followers %d: give at least 1 of each", p.Classrooms, p.Followers)
-	case p.Followers > crowd.MostFollowers/p.Classrooms:
-		return fmt.Errorf("--rooms %d --followers %d: all rooms together have at most %d followers", p.Classrooms, p.Followers, crowd.MostFollowers)
+	case p.Classrooms < 1 || p.Students < 1:
+		return fmt.Errorf("--rooms %d --followers %d: give at least 1 of each", p.Classrooms, p.Students)
+	case p.Students > crowd.MostStudents/p.Classrooms:
+		return fmt.Errorf("--rooms %d --followers %d: all rooms together have at most %d followers", p.Classrooms, p.Students, crowd.MostStudents)
 	case p.For <= 0 || p.For > crowd.Longest:
 		return fmt.Errorf("--for %v: presenters step for up to %v", p.For, crowd.Longest)
 	case p.Every < 0 || p.Every > p.For:
@@ -138,7 +138,7 @@ func startTempServer(p *app.Program, cmd *cobra.Command, manual func() web.Manua
 // LoadJSON is the JSON output of viz load.
 type LoadJSON struct {
 	Classrooms int     `json:"rooms" says:"number of classes with participants"`
-	Followers  int     `json:"followers" says:"number of students in each class"`
+	Students   int     `json:"followers" says:"number of students in each class"`
 	Steps      int     `json:"steps" says:"total number of steps that the teachers took"`
 	Deliveries int     `json:"deliveries" says:"number of times that a step reached a student"`
 	Seconds    float64 `json:"seconds" says:"time from the first step to the last delivery"`
@@ -155,7 +155,7 @@ func newLoadJSON(plan crowd.Plan, r crowd.Result) LoadJSON {
 		return hundredths(float64(r.Within(quantile)) / float64(time.Millisecond))
 	}
 	return LoadJSON{
-		Classrooms: plan.Classrooms, Followers: plan.Followers, Steps: r.Steps, Deliveries: r.Deliveries,
+		Classrooms: plan.Classrooms, Students: plan.Students, Steps: r.Steps, Deliveries: r.Deliveries,
 		Seconds: hundredths(r.Elapsed.Seconds()), PerSecond: int(float64(r.Deliveries) / r.Elapsed.Seconds()),
 		Bytes: int(r.Bytes) / r.Deliveries, P50: ms(0.5), P99: ms(0.99), Max: ms(1),
 	}
@@ -165,7 +165,7 @@ func (j LoadJSON) Text() string {
 	var out app.TextBuilder
 	out.WriteTable([][]string{
 		{"rooms", fmt.Sprint(j.Classrooms)},
-		{"followers", fmt.Sprintf("%d in each", j.Followers)},
+		{"followers", fmt.Sprintf("%d in each", j.Students)},
 		{"steps", fmt.Sprintf("%d in %v s, %d bytes each", j.Steps, j.Seconds, j.Bytes)},
 		{"deliveries", fmt.Sprintf("%d, %d a second", j.Deliveries, j.PerSecond)},
 		{"delay", fmt.Sprintf("p50 %v ms, p99 %v ms, at most %v ms from the presenter's step until a follower has it", j.P50, j.P99, j.Max)},

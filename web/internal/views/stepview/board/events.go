@@ -22,7 +22,7 @@ type Event struct {
 	Number         int    // its place in the list, from 1; 0 for a fault that needs another setting
 	Hint           string // the first thing that it would change
 	Violations     string // "violates 2 properties"; empty when it violates none
-	Breaking       string // the titles of the properties that it violates
+	ViolatedTitles string // the titles of the properties that it violates
 	label          analysis.Label
 	Ahead          bool   // it is the next event of the schedule
 	startsTail     bool   // Next takes it once the run has no more steps
@@ -85,8 +85,8 @@ func (e Event) buttonAttributes(prefix string) templ.Attributes {
 // tip returns what appears on hover and focus of the event's button: its sentence and its effect.
 func (e Event) tip() string {
 	violations := e.Violations
-	if e.Breaking != "" {
-		violations += ": " + e.Breaking
+	if e.ViolatedTitles != "" {
+		violations += ": " + e.ViolatedTitles
 	}
 	key := ""
 	if 1 <= e.Number && e.Number <= 9 {
@@ -160,7 +160,7 @@ func newEvent(r *steprun.Run, number int, c engine.Choice, describe eventDescrib
 		r.ReportPanic(f.In(r.Addr().Scenario.ID))
 		e.Hint = "this model fails here"
 		e.Preview = "[]"
-		e.Breaking = f.Error()
+		e.ViolatedTitles = f.Error()
 		e.Violations = modelFails
 	}
 	return e
@@ -203,7 +203,7 @@ func fillEventEffects(r *steprun.Run, e *Event, to address.Address) {
 	}
 	if len(titles) > 0 {
 		e.Violations = sentences.Violates(len(titles))
-		e.Breaking = strings.Join(titles, "; ")
+		e.ViolatedTitles = strings.Join(titles, "; ")
 	}
 	if !r.Offers(steprun.WithSecondRun) { // a caption is true of one run only
 		e.vote.effect = captionOfNext(r, next)

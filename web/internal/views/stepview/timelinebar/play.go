@@ -14,14 +14,14 @@ import (
 
 // player is what the script needs to play a run.
 type player struct {
-	nextBreak        int   // the next step that violates a property; 0: none does
+	nextViolation    int   // the next step that violates a property; 0: none does
 	isAtFirstFailure bool  // a page that is opened at this step offers Replay
 	known            []int // the steps of key events at which Play does not pause; see knownKeyEvents
 }
 
 func newPlayer(runs []*steprun.Run) *player {
 	r := runs[0]
-	p := &player{nextBreak: nextBreakingStep(r), isAtFirstFailure: showsFirstFailure(r)}
+	p := &player{nextViolation: nextViolatingStep(r), isAtFirstFailure: showsFirstFailure(r)}
 	if r.Offers(steprun.WithVerdict) {
 		r.TryModelCall(func() { p.known = cachedKnownKeyEvents(r) })
 	}
@@ -29,7 +29,7 @@ func newPlayer(runs []*steprun.Run) *player {
 }
 
 func (p *player) attributes() templ.Attributes {
-	a := templ.Attributes{"data-breaks": fmt.Sprint(p.nextBreak), "data-at-first-failure": p.isAtFirstFailure}
+	a := templ.Attributes{"data-breaks": fmt.Sprint(p.nextViolation), "data-at-first-failure": p.isAtFirstFailure}
 	if p.known != nil {
 		a["data-known"] = strings.Trim(fmt.Sprint(p.known), "[]")
 	}
@@ -96,8 +96,8 @@ func showsFirstFailure(r *steprun.Run) bool {
 	return len(failures) > 0 && failures[0] == r.Addr().Step
 }
 
-// nextBreakingStep returns the next step that violates a property, or 0 if none does.
-func nextBreakingStep(r *steprun.Run) int {
+// nextViolatingStep returns the next step that violates a property, or 0 if none does.
+func nextViolatingStep(r *steprun.Run) int {
 	for _, n := range r.Timeline().Violations {
 		if n > r.Addr().Step && r.Offers(steprun.WithFuture) {
 			return n

@@ -8,15 +8,15 @@ import (
 	"interleave/engine"
 )
 
-// rulesRecord has the names of the properties of a declared setup, separated by spaces.
-type rulesRecord struct{ Scenario, Setup, Rules string }
+// propertiesRecord has the names of the properties of a declared setup, separated by spaces.
+type propertiesRecord struct{ Scenario, Setup, Rules string }
 
-// TestRules checks that each declared setup of the last release still exists, and has its properties at the
+// TestProperties checks that each declared setup of the last release still exists, and has its properties at the
 // same positions. New properties may follow them.
-func TestRules(t *testing.T) {
+func TestProperties(t *testing.T) {
 	var found []difference
 	r := lastRelease(t)
-	for _, was := range readRecords[rulesRecord](t, r.dir, "rules.jsonl") {
+	for _, was := range readRecords[propertiesRecord](t, r.dir, "rules.jsonl") {
 		setup, ok := engine.Find(testScenarios(), was.Scenario).Named(was.Setup)
 		if !ok {
 			t.Errorf("%s has no setup %s any more", was.Scenario, was.Setup)

@@ -38,7 +38,9 @@ func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search claims.Searc
 	}
 	switch {
 	case !r.Met:
-		t.Errorf("%s\nexpected %s\ngot      %s\nif that is right, run go test -update in the scenario's folder", c.Text, c.Expected, r.Seen.Got)
+		advice := "if that is right, run go test -update in the scenario's folder, " +
+			"or for a built-in report, go test ./scenarios -run TestClaimsText/" + s.ID + " -update"
+		t.Errorf("%s\nexpected %s\ngot      %s\n%s", c.Text, c.Expected, r.Seen.Got, advice)
 	case !r.Differs():
 		t.Errorf("%s\nthe control run, %s, comes out as the claim does: %s", c.Text, c.Control, r.Control.Got)
 	}

@@ -2,10 +2,14 @@ package verdict_test
 
 import (
 	"os"
+	"reflect"
 	"regexp"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine/export/runjson"
+	"interleave/engine/verdict"
 )
 
 // The manual's table "Signs of a box" has one row for each kind, in the order of decide.go.
@@ -20,6 +24,18 @@ func TestReferenceListsEachKind(t *testing.T) {
 	want := append([]string{"kind"}, kinds...) // the heading comes first
 	if diff := cmp.Diff(want, rows); diff != "" {
 		t.Errorf("the first column of the table differs from the kinds (-want +got):\n%s", diff)
+	}
+}
+
+// The reference of the JSON output names each kind, except pending: JSON waits for all searches.
+func TestJSONReferenceListsEachKind(t *testing.T) {
+	kinds := findAll(t, "decide.go", `(?m)^\t\w+ +Kind = "(.+?)"`)
+	field, _ := reflect.TypeFor[runjson.Verdict]().FieldByName("Kind")
+
+	listed := regexp.MustCompile(`, | or `).Split(field.Tag.Get("says"), -1)
+	got := append([]string{string(verdict.Pending)}, listed...)
+	if diff := cmp.Diff(kinds, got); diff != "" {
+		t.Errorf("the tag of runjson.Verdict.Kind differs from the kinds (-want +got):\n%s", diff)
 	}
 }
 

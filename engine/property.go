@@ -80,7 +80,8 @@ type Verdict struct {
 	Inapplicable string // why it cannot fail in this setup; Title then says so too
 }
 
-// Defect reports whether the property is violated although it is required in this setup.
+// Defect reports whether the property is violated although it is required in this setup. That may be a
+// failure, or only a latent defect.
 func (v Verdict) Defect() bool { return v.Outcome == Broken && !v.Optional }
 
 func (p Property[S]) evaluate(s *S, names Names) Verdict {

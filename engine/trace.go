@@ -20,8 +20,8 @@ type Step struct {
 // Happened reports whether the step's event took place.
 func (s Step) Happened() bool { return s.Reason == "" }
 
-// HasDefect reports whether a required property is violated at the step.
-func (s Step) HasDefect() bool {
+// HasViolation reports whether a required property is violated at the step.
+func (s Step) HasViolation() bool {
 	for i := range s.Verdicts {
 		if s.Verdicts[i].Defect() {
 			return true

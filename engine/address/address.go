@@ -58,7 +58,7 @@ type Address struct {
 	Lost     string          // a warning that the link was cut or changed; "": there is no sign of that
 	Foreign  []string        // the query keys that other programs have added
 	Newer    []string        // the query keys that a newer version may have added
-	Notes    []string        // a sentence for each part of the link that had to be left out
+	Warnings []string        // a sentence for each part of the link that had to be left out
 
 	codes *eventCodes // see [Address.WithCachedCodes]
 }
@@ -154,7 +154,7 @@ func (a Address) withoutStaleParts() Address {
 	a.Lost = ""
 	a.Foreign = nil
 	a.Newer = nil
-	a.Notes = nil
+	a.Warnings = nil
 	if a.AskFrom > len(a.Schedule) {
 		a.AskFrom = 0
 	}

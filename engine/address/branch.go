@@ -148,9 +148,9 @@ func (a *Address) readBranches(b string) error {
 		case unknown != nil:
 			name := engine.Quote(unknown[0])
 			note := fmt.Sprintf("The branch from step %d is left out: %s has no event %s.", step, a.Scenario.Issue, name)
-			a.Notes = append(a.Notes, note)
+			a.Warnings = append(a.Warnings, note)
 		case step > len(a.Schedule) && a.Unknown != nil:
-			a.Notes = append(a.Notes, fmt.Sprintf("The branch from step %d is left out: the run ends before it.", step))
+			a.Warnings = append(a.Warnings, fmt.Sprintf("The branch from step %d is left out: the run ends before it.", step))
 		case step > len(a.Schedule):
 			return malformedLinkError(a.Scenario, "b has a branch from step %d, but the run ends at step %d.", step, len(a.Schedule))
 		case len(events) == 0:

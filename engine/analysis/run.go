@@ -68,7 +68,7 @@ func (r *Run) Peek(n int, event engine.Event) engine.Step {
 	prefix := engine.Trace{Machine: r.raw.Machine, Steps: r.raw.Steps[:n+1]}
 	next := prefix.Further(engine.Schedule{event})
 	ended := stepWithCheckerFinding(r.Setup, next.Ended(), n+1)
-	if ended.HasDefect() && callDeclared(r.goesOn, ended) {
+	if ended.HasViolation() && callDeclared(r.goesOn, ended) {
 		return next.Steps[n+1]
 	}
 	return ended

@@ -8,7 +8,8 @@ import (
 	"interleave/engine/analysis"
 )
 
-// Kind names a row of the table "Signs of a box" in docs/reference.md.
+// Kind names a row of the table "Signs of a box" in docs/reference.md. [OfProperty] uses some of the same kinds for
+// the result of a search.
 type Kind string
 
 // The kinds, in the order of that table, and spelled as in JSON.

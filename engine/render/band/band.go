@@ -81,7 +81,7 @@ type Band struct {
 func OfTrace(s *engine.Scenario, t engine.Trace) *Band {
 	b := &Band{trace: t, replicas: replicas.OfTrace(s, t), lastStep: t.Len(), isChecked: analysis.IsChecked(s, t)}
 	for n := range t.Steps {
-		if t.Steps[n].HasDefect() && !s.MayLackViolation() {
+		if t.Steps[n].HasViolation() && !s.MayLackViolation() {
 			b.addStep(n, moodFailed, "")
 		} else {
 			b.addComparedStep(n)

@@ -160,7 +160,7 @@ func TestWaitIsNoFailure(t *testing.T) {
 		t.Errorf("the run is %s and %s, want %s and %s", a.Extended.End, a.Run().Status(), analysis.Well, analysis.Clean)
 	}
 	last := len(end.Schedule) - 1
-	if analysis.Analyze(nil, end).Run().Peek(last, end.Schedule[last]).HasDefect() {
+	if analysis.Analyze(nil, end).Run().Peek(last, end.Schedule[last]).HasViolation() {
 		t.Error("the button of the last event announces a violation")
 	}
 	resumed := parse(t, pausedWhileWaiting+".u2")

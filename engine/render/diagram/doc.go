@@ -11,6 +11,8 @@
 //
 //   - A section is a group of the table's columns that stand side by side. The code calls the first section "the row",
 //     because it stands beside each replica's name. The fold has the other columns, which a link below the table opens.
+//   - A tile is an entry of a short log, drawn with its number, name and state; see tiles.go.
+//   - A slot is the place of one value in a column, such as one entry of a log.
 //   - A shelf is a queue in the band along the bottom of a replica's row, such as a double buffer; see shelves.go.
 //   - A card is a node that is drawn as a box of its own. A strip is a low, wide card above the others, such as a client.
 //   - The gutter is the space left of the table, in which messages run. It goes on beside several strips; see gutter.go.

@@ -45,7 +45,7 @@ func newCode(setup engine.Setup, trace engine.Trace, step int, failure runFailur
 		listing:  listing,
 		scenario: setup.Scenario(),
 		stepLink: stepLink,
-		hasFault: slices.ContainsFunc(trace.Steps, engine.Step.HasDefect),
+		hasFault: slices.ContainsFunc(trace.Steps, engine.Step.HasViolation),
 	}
 }
 

@@ -12,7 +12,7 @@ const loopCaption = "repeats forever"
 
 // findLoop returns the steps that violate a property of an opened file by repeating forever, or the zero span.
 func findLoop(s *engine.Scenario, t engine.Trace) span {
-	if !s.FromFile() || !t.Steps[t.Len()].HasDefect() {
+	if !s.FromFile() || !t.Steps[t.Len()].HasViolation() {
 		return span{}
 	}
 	for _, v := range t.Broken(t.Len()) {

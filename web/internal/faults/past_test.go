@@ -122,7 +122,7 @@ func checkPast(t *testing.T, at address.Address, f faults.Injection) {
 			t.Errorf("%s: the setting %v changes %q at step %d", at, f.Change, changed, n)
 			return
 		}
-		if was, is := before.Steps[n].HasDefect(), after.Steps[step].HasDefect(); was != is {
+		if was, is := before.Steps[n].HasViolation(), after.Steps[step].HasViolation(); was != is {
 			t.Errorf("%s: with the setting %v, step %d has a defect: %t, want %t", at, f.Change, n, is, was)
 		}
 	}

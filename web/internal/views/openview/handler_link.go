@@ -78,7 +78,7 @@ func (h *LinkHandler) ParseLink(r *http.Request, text string) (to LinkTarget, er
 	switch a := to.State; {
 	case name != "" && a.Play.Name == "": // another page of the report, such as Check
 		to.other = address.With(p.Path, p.Query)
-	case a.Unknown != nil || a.Lost != "" || a.Notes != nil || a.LeftOut() != nil: // the page must warn about this query
+	case a.Unknown != nil || a.Lost != "" || a.Warnings != nil || a.LeftOut() != nil: // the page must warn about this query
 		to.other = address.With(a.Page(), p.Query)
 	}
 	return to, nil

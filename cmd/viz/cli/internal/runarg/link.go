@@ -82,7 +82,7 @@ func ParseLink(p *app.Program, text string) (StartState, error) {
 		at = at.State() // a terminal cannot play a challenge, so it shows the link's state
 	}
 	view := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).View(at.Step)
-	warnings := slices.Concat([]string{address.TakenOff(l.Taken)}, at.LeftOut(), at.Notes, []string{at.Lost}, at.Staleness(view))
+	warnings := slices.Concat([]string{address.TakenOff(l.Taken)}, at.LeftOut(), at.Warnings, []string{at.Lost}, at.Staleness(view))
 	start := StartState{At: at, Notes: shared}
 	if at.Move.To > 0 || at.Tail > 0 {
 		meant := resolve.Address(at)
@@ -123,7 +123,7 @@ func parseNotesLink(p *app.Program, l address.Pasted) (at address.Address, share
 			at = at.At(c.Step)
 		}
 		if stop.Problem != "" {
-			at.Notes = append(at.Notes, stop.Problem)
+			at.Warnings = append(at.Warnings, stop.Problem)
 		}
 		return at, shared, nil
 	}
@@ -156,7 +156,7 @@ func parseChapterLink(p *app.Program, l address.Pasted) (at address.Address, err
 	isStale := c.Digest != "" && c.Answer == "" && !c.HasStep && c.Digest != first.Trace().View(first.At.Step).Digest()
 	at = first.At
 	if !exact || isStale || whole.Chapters[i].Replaces(c) {
-		at.Notes = []string{"The lesson has changed since this link was made."}
+		at.Warnings = []string{"The lesson has changed since this link was made."}
 	}
 	return at, nil
 }

@@ -42,7 +42,7 @@ func givesEndings(boxes selection) bool {
 
 func boxesOf(t *testing.T, link string) string {
 	t.Helper()
-	return mustFind(t, read(t, link), ".endings").text()
+	return mustFind(t, follow(t, reading(), link), ".endings").text()
 }
 
 // patchCombinations returns an unpatched setup with each subset of its components patched.

@@ -8,7 +8,6 @@ import (
 	"interleave/engine/render/textwidth"
 )
 
-
 // halfStepX returns the horizontal position of step halves/2, from 0 to [Width]. It counts
 // half steps because the colour changes midway between two steps.
 func (b *Band) halfStepX(halves int) int {

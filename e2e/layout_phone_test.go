@@ -65,6 +65,17 @@ func TestPlayEndsWithTheOutcomeInSight(t *testing.T) {
 	}
 }
 
+// takeHintAfterClass opens a task in a tab that has joined a class, and takes a hint. The offer to return to the class
+// comes after the page, and covers buttons until the next click.
+func takeHintAfterClass(t *testing.T, phone *tab) {
+	t.Helper()
+	openLive(phone, common(t)+"/s/hdds-17579/challenge/lesson")
+	phone.wait("#rejoin")
+	phone.click("#hint")
+	phone.wait(".hints")
+	want(t, "whether the offer stays after a click beside it", phone.exists("#rejoin"), false)
+}
+
 // The logs of both OMs tell which event to choose.
 func TestPhoneShowsTheLogsToChooseBy(t *testing.T) {
 	t.Parallel()
@@ -79,9 +90,7 @@ func TestPhoneShowsTheLogsToChooseBy(t *testing.T) {
 	want(t, "whether a vote shows the logs", eval[bool](phone, areInSight), true)
 
 	phone.size(390, 844)
-	openLive(phone, common(t)+"/s/hdds-17579/challenge/lesson")
-	phone.click("#hint")
-	phone.wait(".hints")
+	takeHintAfterClass(t, phone)
 	wantInSight(t, phone, ".hints")
 	want(t, "whether a task shows the logs after a hint", eval[bool](phone, areInSight), true)
 }
@@ -117,9 +126,7 @@ func TestLowPhoneShowsBothOMs(t *testing.T) {
 	phone.click("#on-l1")
 	awaitText(teacher, "#present-now", "1 of 1")
 
-	openLive(phone, common(t)+"/s/hdds-17579/challenge/lesson")
-	phone.click("#hint")
-	phone.wait(".hints")
+	takeHintAfterClass(t, phone)
 	wantInSight(t, phone, ".hints", ".stage .event-slot > .event")
 	wantAboveDock(status)
 	eval[bool](phone, `(document.querySelector(".boxes > .corner").scrollIntoView(), true)`)

@@ -96,7 +96,9 @@ func actionFromValue(v value.Value, depth int) (CalledAction, bool) {
 	const maxName = 60
 	switch {
 	case v.Kind == value.Text || v.Kind == value.Word:
-		return CalledAction{Action: trace.Action{Name: v.Text}}, v.Text != "" && v.Text != "TRUE" && v.Text != "FALSE" && len(v.Text) <= maxName
+		isBoolean := v.Text == "TRUE" || v.Text == "FALSE"
+		isName := v.Text != "" && !isBoolean && len(v.Text) <= maxName
+		return CalledAction{Action: trace.Action{Name: v.Text}}, isName
 	case depth == 0 || len(v.Items) == 0:
 		return CalledAction{}, false
 	case v.Kind == value.Sequence && !v.Items[0].HasMembers():

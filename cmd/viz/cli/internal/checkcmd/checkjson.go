@@ -102,7 +102,8 @@ func (c checkResult) addKnownResults(j *CheckJSON) {
 
 func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 	j := answerJSON{Name: a.Name, Kind: a.Kind, Verdict: a.Verdict, Required: !a.Optional, Reason: a.Reason, Schedule: []string{}}
-	if a.Verdict == engine.Unknown || a.Verdict == engine.NotReached || a.Finish != engine.NoFinish || a.Inapplicable != "" {
+	foundNothing := a.Verdict == engine.Unknown || a.Verdict == engine.NotReached
+	if foundNothing || a.Finish != engine.NoFinish || a.Inapplicable != "" {
 		j.Reason = c.result.Sentence(a)
 	}
 	if a.Verdict == engine.NotReached && c.at.Scenario.Origin == engine.OriginGraph {

@@ -128,11 +128,6 @@ func testChapters(t *testing.T, p portion) {
 			if hasControl := strings.Contains(page, `your-move`); hasControl != (c.Move != nil) {
 				t.Errorf("%s has a control on its diagram: %v, want %v", target, hasControl, c.Move != nil)
 			}
-			for _, vote := range find(page, `[data-vote]:not([data-vote=""])`).attrs("data-vote") {
-				if r := get(h, vote); r.StatusCode != 200 {
-					t.Errorf("%s answers %d, want 200", vote, r.StatusCode)
-				}
-			}
 			if c.Ask == nil {
 				continue
 			}
@@ -148,6 +143,22 @@ func testChapters(t *testing.T, p portion) {
 					t.Errorf("%s: the outcome %s leads to %s, which answers %d; want 200", target, o.Text, o.At, r.StatusCode)
 				}
 			}
+		}
+	}
+}
+
+// TestVoteMovesToAnotherCell checks that while a class votes on one cell of an experiment, each other open cell leads
+// to a vote on itself.
+func TestVoteMovesToAnotherCell(t *testing.T) {
+	const chapter = "/s/hdds-17458/walk/timing"
+	h := serve(t, "")
+	first := mustFind(t, body(t, get(h, chapter)), ".trial.untried").idsAfter("try-")[0]
+	voting := body(t, get(h, chapter+"?guess="+first))
+	for _, cell := range mustFind(t, voting, ".trial[data-vote]:not([aria-current])").each() {
+		link := cell.attr("data-vote")
+		got := mustFind(t, body(t, get(h, link)), ".trial[aria-current]").attr("id")
+		if want := cell.attr("id"); got != want {
+			t.Errorf("%s asks about the cell %s, want %s", link, got, want)
 		}
 	}
 }

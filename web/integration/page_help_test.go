@@ -2,6 +2,7 @@ package integration
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -25,7 +26,7 @@ func TestHelp(t *testing.T) {
 	if words := len(strings.Fields(text(strings.ReplaceAll("<main"+content, "<", " <")))); words > mostWords {
 		t.Errorf("the help page has %d words, want at most %d: move some to the manual", words, mostWords)
 	}
-	checkAnchors(t, page, `href="#([^"]*)"`, page)
+	checkAnchors(t, page, "#", page)
 }
 
 // TestReference checks that the reference has every part of an address, and the commands that the
@@ -44,20 +45,17 @@ func TestReference(t *testing.T) {
 			t.Errorf("the reference does not say %q", says)
 		}
 	}
-	checkAnchors(t, page, `href="#([^"]*)"`, page)
-	checkAnchors(t, body(t, get(h, "/help")), `href="/help/reference#([^"]*)"`, page)
+	checkAnchors(t, page, "#", page)
+	checkAnchors(t, body(t, get(h, "/help")), "/help/reference#", page)
 }
 
-// checkAnchors checks that a page has links of a pattern, and that each leads to an ID of the target.
-func checkAnchors(t *testing.T, page, pattern, target string) {
+// checkAnchors checks that a page has links with a prefix, and that the rest of each is an ID of the target.
+func checkAnchors(t *testing.T, page, prefix, target string) {
 	t.Helper()
-	links := regexp.MustCompile(pattern).FindAllStringSubmatch(page, -1)
-	if links == nil {
-		t.Errorf("no link is like %s", pattern)
-	}
-	for _, m := range links {
-		if !strings.Contains(target, `id="`+m[1]+`"`) {
-			t.Errorf("%s leads nowhere", m[0])
+	ids := find(target, "[id]").attrs("id")
+	for _, link := range mustFind(t, page, `[href^="`+prefix+`"]`).attrs("href") {
+		if !slices.Contains(ids, strings.TrimPrefix(link, prefix)) {
+			t.Errorf("%s leads nowhere", link)
 		}
 	}
 }

@@ -1,7 +1,6 @@
 package integration
 
 import (
-	"cmp"
 	"html"
 	"maps"
 	"net/http"
@@ -119,35 +118,27 @@ func TestAboutTells(t *testing.T) {
 // A preset that is not from the ticket has a badge, both in the menu and on the Report page. No other
 // preset has one.
 func TestOursTagged(t *testing.T) {
-	const badge = `<span class="tag">this model's finding</span>`
+	const badge = `.tag:containsOwn("this model's finding")`
 	s := engine.Find(listed(), "hdds-16810")
-	menu := read(t, "/s/hdds-16810")
-	_, menu, _ = strings.Cut(menu, `id="presets"`)
-	about := read(t, "/s/hdds-16810/about")
+	menu := mustFind(t, read(t, "/s/hdds-16810"), "#presets")
+	about := mustFind(t, read(t, "/s/hdds-16810/about"), "main")
 	ours := 0
 	for _, p := range s.Presets {
-		link := regexp.MustCompile(`class="item(?: on)?" href="[^"]*[?;&]p=` + p.Name + `"`)
-		_, item, inMenu := strings.Cut(menu, cmp.Or(link.FindString(menu), "no link"))
-		item, _, _ = strings.Cut(item, "</li>")
-		_, row, inRow := strings.Cut(about, cmp.Or(link.FindString(about), "no link"))
-		row, _, _ = strings.Cut(row, "</li>")
-		if !inMenu {
-			t.Errorf("the menu has no link to the preset %s", p.Name)
-		}
-		if !inRow {
-			t.Errorf("the Report page has no link to the preset %s", p.Name)
-		}
-		if got := strings.Contains(item, badge); got != p.Ours {
-			t.Errorf("preset %s has a badge in the menu: %t, want %t: %s", p.Name, got, p.Ours, item)
-		}
-		if got := strings.Contains(row, badge); got != p.Ours {
-			t.Errorf("preset %s has a badge on the Report page: %t, want %t: %s", p.Name, got, p.Ours, row)
+		link := `a.item[href#=([?&]p=` + p.Name + `$)]`
+		for place, list := range map[string]selection{"the menu": menu, "the Report page": about} {
+			items := list.find("li:haschild(" + link + ")")
+			if len(items) == 0 {
+				t.Errorf("%s has no link to the preset %s", place, p.Name)
+			}
+			if got := items.has(badge); got != p.Ours {
+				t.Errorf("preset %s has a badge in %s: %t, want %t: %s", p.Name, place, got, p.Ours, items.markup())
+			}
 		}
 		if p.Ours {
 			ours++
 		}
 	}
-	if n := strings.Count(menu, badge); n == 0 || n != ours {
+	if n := len(menu.find(badge)); n == 0 || n != ours {
 		t.Errorf("%d badges in the menu for %d presets, want one for each, and at least one", n, ours)
 	}
 }

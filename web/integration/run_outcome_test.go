@@ -2,13 +2,24 @@ package integration
 
 import (
 	"encoding/json"
-	"html"
 	"regexp"
+	"strings"
 	"testing"
 
 	"interleave/engine/analysis"
 	"interleave/engine/export/runjson"
 )
+
+// linksLabelled returns, without fragments, where the links lead whose text or accessible name matches label.
+func linksLabelled(page string, label *regexp.Regexp) (targets []string) {
+	for _, link := range find(page, `a[href^="/s/"]`).each() {
+		if label.MatchString(link.text()) || label.MatchString(link.attr("aria-label")) {
+			target, _, _ := strings.Cut(link.attr("href"), "#")
+			targets = append(targets, target)
+		}
+	}
+	return targets
+}
 
 // TestLinksLeadToTheirOutcome asks each link for its JSON, which waits for the search.
 func TestLinksLeadToTheirOutcome(t *testing.T) {
@@ -16,21 +27,21 @@ func TestLinksLeadToTheirOutcome(t *testing.T) {
 	for _, c := range []struct {
 		page, label string
 	}{
-		{"/", `>(?:Watch it fail|<code translate="no">HDDS-\d+</code>)`},
+		{"/", `^(?:Watch it fail|HDDS-\d+)`},
 		{"/s/hdds-16832/about", "See run: (?i:patched or not, a 3|an unpatched original)"},
-		{"/s/hdds-16810/about", "See run: (?i:a false BCSID from|complete replicas|all healthy replicas|even patched|with HDDS-16011 as the model&#39;s authors read it, the)"},
+		{"/s/hdds-16810/about", "See run: (?i:a false BCSID from|complete replicas|all healthy replicas|even patched|with HDDS-16011 as the model's authors read it, the)"},
 	} {
-		links := regexp.MustCompile(`<a [^>]*href="(/s/[^"#]*)[^"]*"[^>]*`+c.label).FindAllStringSubmatch(read(t, c.page), -1)
+		links := linksLabelled(read(t, c.page), regexp.MustCompile(c.label))
 		if len(links) < 2 {
 			t.Errorf("%s has %d links %q, want at least 2", c.page, len(links), c.label)
 		}
 		for _, link := range links {
 			var run struct{ Outcome runjson.Outcome }
-			if err := json.NewDecoder(accepting(h, html.UnescapeString(link[1]), "application/json").Body).Decode(&run); err != nil {
-				t.Fatalf("decoding the JSON of %s: %v", link[1], err)
+			if err := json.NewDecoder(accepting(h, link, "application/json").Body).Decode(&run); err != nil {
+				t.Fatalf("decoding the JSON of %s: %v", link, err)
 			}
 			if o := run.Outcome; o.Now != analysis.Failed {
-				t.Errorf("%q leads to %s, which is %s and ends %s; want a failure at that step", c.label, link[1], o.Now, o.End)
+				t.Errorf("%q leads to %s, which is %s and ends %s; want a failure at that step", c.label, link, o.Now, o.End)
 			}
 		}
 	}

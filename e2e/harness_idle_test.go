@@ -2,7 +2,10 @@
 
 package e2e_test
 
-import "context"
+import (
+	"context"
+	"testing"
+)
 
 // busyReason is a script for what the page still waits for; see static/js/base/busy.js. A page that has lost
 // its server stays as it is. Without scripts, a page with pending searches loads itself again.
@@ -10,7 +13,7 @@ const busyReason = `(() => {
 	const {busy = "", lost} = document.documentElement?.dataset ?? {};
 	if (document.readyState !== "complete") return "its files";
 	if (document.body?.offsetWidth && document.fonts.status === "loading") return "its font"; // a layout starts that download
-	if (document.querySelector("meta[http-equiv=refresh][content*='/ending']")) return "search";
+	if (document.querySelector("meta[http-equiv=refresh]")) return "search";
 	return lost === undefined || busy.includes("press") ? busy : "";
 })()`
 
@@ -28,6 +31,16 @@ func (tb *tab) whyBusy(ctx context.Context) (string, error) {
 
 func (tb *tab) awaitIdle(ctx context.Context) error {
 	return until(ctx, func() (string, error) { return tb.whyBusy(ctx) })
+}
+
+// TestHarnessWaitsForReloads opens a Report page that is still searching, because its server is new. The page must
+// not reload while a test measures it.
+func TestHarnessWaitsForReloads(t *testing.T) {
+	t.Parallel()
+	base := startViz(t)
+	tb := newTab(t, scriptOff)
+	tb.open(base + "/s/hdds-17458/about")
+	want(t, "whether the page will reload", tb.exists("meta[http-equiv=refresh]"), false)
 }
 
 // heldTimers runs before the scripts of each page. A timer whose function has a name in timers.held

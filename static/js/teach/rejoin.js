@@ -37,7 +37,8 @@ function dismissOffer(offer) {
   Object.assign(cover.style, { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` });
   cover.addEventListener("click", (event) => event.stopPropagation());
   offer.replaceWith(cover);
-  cover.animate([], doubleClickTime).onfinish = () => cover.remove();
+  const removeCover = () => cover.remove();
+  setTimeout(removeCover, doubleClickTime);
 }
 
 /** @param {string} path */

@@ -19,6 +19,7 @@ var disputedRuns = map[string]string{
 	"waits for a restart": crashedRun,
 	"another run fails":   "/s/hdds-17458?v=om1.wait-one.om2.wait-one&p=naive",
 	"moved event":         movedRun,
+	"inconclusive":        "/s/hdds-17458?e=f1",
 }
 
 func TestOutputsAgree(t *testing.T) {

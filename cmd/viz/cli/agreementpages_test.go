@@ -82,7 +82,6 @@ var (
 func readBoxes(page string) (all []pageBox) {
 	for _, m := range boxOnPage.FindAllStringSubmatch(page, -1) {
 		title, sentence, _ := strings.Cut(html.UnescapeString(m[4]), ": ")
-		sentence = strings.TrimPrefix(sentence, "Inconclusive. ") // the label, for a screen reader
 		all = append(all, pageBox{isOwn: m[1] != "", title: title, class: m[3], sentence: sentence, sign: plainText(m[5]), label: plainText(m[6])})
 	}
 	return all

@@ -17,6 +17,7 @@ import (
 // These runs stall, wait or leave work undone, and are too slow for the quick tests.
 var slowDisputedRuns = []string{
 	stalledRun,
+	"/s/hdds-17458?e=f1",
 	"/s/hdds-16832?v=a.put-first.b.put-first.c.put-first&e=st1.bs2.r1-2",
 	"/s/hdds-16832?e=sn2&k=31&p=limit-waiting",
 	"/s/hdds-17458?v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.a1.a2.a2.a2.a2.p1.p2",

@@ -84,7 +84,7 @@ func (n Commentary) outcomesFrom(from string) []Outcome {
 
 // SignedSentence returns the sign and the sentence: "✕ A client reads a stale value".
 func (o Outcome) SignedSentence() string {
-	return strings.TrimSpace(string(o.Sign) + " " + o.spelledOut())
+	return strings.TrimSpace(string(o.Sign) + " " + o.SpelledOut())
 }
 
 // String returns the title, the sign and the label: "Unpatched: ✕ stale read".

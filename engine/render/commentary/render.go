@@ -72,9 +72,9 @@ func (o Outcome) needsReason() bool {
 	return o.Kind == verdict.Inconclusive || o.Kind == verdict.Stalled || isTickWithheld
 }
 
-// spelledOut returns the text that takes the place of a box's label where there is room. The sentence of an
+// SpelledOut returns the text that takes the place of a box's label where there is room. The sentence of an
 // inconclusive box gives only the reason, so it gets that word too.
-func (o Outcome) spelledOut() string {
+func (o Outcome) SpelledOut() string {
 	const word = string(verdict.Inconclusive)
 	if o.Label != word || strings.Contains(strings.ToLower(o.Sentence), word) {
 		return o.Sentence

@@ -824,7 +824,7 @@ func (o Outcome) Render() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		tooltip := o.Title + ": " + o.spelledOut()
+		tooltip := o.Title + ": " + o.SpelledOut()
 		{
 			templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer
 			templ_7745c5c3_Buffer := templ.GetBuffer()
@@ -968,7 +968,7 @@ func (o Outcome) Render() templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var41 string
-		templ_7745c5c3_Var41, templ_7745c5c3_Err = templ.JoinStringErrs(o.spelledOut())
+		templ_7745c5c3_Var41, templ_7745c5c3_Err = templ.JoinStringErrs(o.SpelledOut())
 		if templ_7745c5c3_Err != nil {
 			return templ.Error{Err: templ_7745c5c3_Err, FileName: `engine/render/commentary/story.templ`, Line: 155, Col: 35}
 		}

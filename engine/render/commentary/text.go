@@ -45,7 +45,7 @@ func (n Commentary) Text() string {
 				o.Sentence += ". " + skipped
 			}
 		}
-		writeParagraph(&b, o.Title+": ", string(o.Sign)+" "+o.Sentence+".")
+		writeParagraph(&b, o.Title+": ", o.SignedSentence()+".")
 	}
 	return strings.ReplaceAll(b.String(), "\n\n\n", "\n\n")
 }

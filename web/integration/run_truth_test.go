@@ -206,6 +206,16 @@ func TestBoundDoesNotDenyADefect(t *testing.T) {
 	}
 }
 
+// The list of versions has no labels, so its sentences must give the verdict.
+func TestListedVersionsSayInconclusive(t *testing.T) {
+	page := read(t, "/s/hdds-17458?e=f1")
+	for _, version := range mustFind(t, page, ".alts > li").texts() {
+		if !strings.Contains(version, "Inconclusive") {
+			t.Errorf("a version is listed as %q, want it to be called inconclusive", version)
+		}
+	}
+}
+
 // The story gives the reason only for the selected box, so the other box must carry its own.
 func TestInconclusiveBoxGivesItsReason(t *testing.T) {
 	const reason = "Inconclusive. Step 1 cannot happen at that point"

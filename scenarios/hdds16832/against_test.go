@@ -7,16 +7,23 @@ import (
 	"interleave/scenarios/hdds16832"
 )
 
+// checkpointAtLogStart is a run after which the checkpoint of om2 ends right before the log of om1 begins.
+const checkpointAtLogStart = "st1.w1.w1.w1.c1.a1.a1.sn1.bs2.n1-2.in2.a1.rl2"
+
 // TestAgainstReference compares the model with a second implementation of its rules.
 func TestAgainstReference(t *testing.T) { testAgainstReference(t, true) }
 
 func testAgainstReference(t *testing.T, isSample bool) {
 	enginetest.Against(t, hdds16832.Scenario(), enginetest.Comparison{
 		New: newReference, IsSample: isSample, Runs: 5, Steps: 50, AllCells: true,
-		Rare: map[string]string{"peers=config cut=on crash=on": "st1.st2.st3.el1.ct1.el2.hl1.cx2.sd1"},
+		Rare: map[string]string{
+			"peers=config cut=on crash=on": "st1.st2.st3.el1.ct1.el2.hl1.cx2.sd1",
+			"ratis=master":                 checkpointAtLogStart + ".n1-2",
+			"ratis=3-3-1":                  checkpointAtLogStart + ".r1-2",
+		},
 		Setups: []string{
 			"cut=on crash=on decommission=on",
-			"a=add-always cut=on crash=on decommission=on purge=min-commit",
+			"a=add-always cut=on crash=on decommission=on purge=min-commit ratis=3-3-1",
 			"a=null-check b=put-first c=catch-all cut=on crash=on scale=report",
 			"a=catch-all cut=on crash=on peers=config decommission=on",
 			"peers=config crash=on",

@@ -28,13 +28,13 @@ func (n narrator) knownLimit(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
 	x := victim(at)
 	l := s.leader()
-	if x < 0 || lacksLeader(s, x) || at.Rule == "no-unhandled-error" {
+	if x < 0 || n.lacksLeader(s, x) || at.Rule == "no-unhandled-error" {
 		return ""
 	}
 	switch notifies := s.ring.BlocksNotify(l, x, n.previousEntry(s, l)).Well(); {
 	case n.waitsInVain(s, l, x):
 		return "limit-waiting"
-	case n.notifiesForPrevious && notifies && s.oms[x].applied >= s.ring[l].Purged:
+	case n.notifiesForPrevious && !n.sparesInstalled && notifies && s.oms[x].applied >= s.ring[l].Purged:
 		return "limit-already"
 	}
 	return ""
@@ -74,7 +74,7 @@ func victim(at engine.Moment) int8 {
 }
 
 // lacksLeader reports whether an OM needs a checkpoint, and cannot download from the OM that it has to ask.
-func lacksLeader(s *state, x int8) bool {
+func (m *model) lacksLeader(s *state, x int8) bool {
 	if x < 0 {
 		return false
 	}
@@ -82,7 +82,7 @@ func lacksLeader(s *state, x int8) bool {
 	if o.install.Status == ha.Failed {
 		return !o.members.Provider.Has(o.install.From)
 	}
-	return s.needsCheckpoint(x) && o.install.Status != ha.Downloaded && !o.members.Provider.Has(s.leader())
+	return m.mustInstall(s, x) && o.install.Status != ha.Downloaded && !o.members.Provider.Has(s.leader())
 }
 
 // firstOM returns the first OM that passes a test, or -1.

@@ -15,14 +15,15 @@ func (r *reference) sends(l, f string) bool {
 	return r.om[l].role == "LEADER" && refIn(f, r.om[l].ring()) && r.om[f].term <= r.om[l].term
 }
 
-// lacks: the leader cannot send f its next entry. Either that one is purged, or, for Ratis master, the one before:
-// it is then known only if the leader's database ends with it.
+// lacks: the leader cannot send f its next entry. Either that one is purged, or, since Ratis 3.3.0, the one before:
+// it is then known only if the leader's database ends with it. Ratis 3.3.1 does without it if f's snapshot ends with it.
 func (r *reference) lacks(from, to *refOM) bool {
 	has := refShared(from, to)
 	if has < from.purge {
 		return true
 	}
-	return r.set["ratis"] == "master" && has > 0 && has <= from.purge && has < len(from.log) && from.db != has
+	needsPrevious := r.set["ratis"] == "master" || r.set["ratis"] == "3-3-1" && to.snap != has
+	return needsPrevious && has > 0 && has <= from.purge && has < len(from.log) && from.db != has
 }
 
 func (o *refOM) busy() bool {

@@ -62,6 +62,8 @@ type model struct {
 	// notifiesForPrevious is RATIS-2487: a leader also asks for an install if it has purged the entry
 	// before the one that a follower needs.
 	notifiesForPrevious bool
+	// sparesInstalled is RATIS-2500: it does not ask a follower whose snapshot ends with that entry.
+	sparesInstalled bool
 
 	maxEntries int8 // in a log
 	maxTerms   int8
@@ -75,7 +77,8 @@ func newModel(u engine.Setup) *model {
 		startsAlone:         u.Is("peers", "alone"),
 		allowsDecommission:  u.Is("decommission", "on"),
 		allowsPartitions:    u.Is("cut", "on"),
-		notifiesForPrevious: u.Is("ratis", "master"),
+		notifiesForPrevious: !u.Is("ratis", "3-2-1"),
+		sparesInstalled:     u.Is("ratis", "3-3-1"),
 	}
 	if u.Is("scale", "report") {
 		m.snapshotThreshold = 50
@@ -180,8 +183,19 @@ func (s *state) needsCheckpoint(x int8) bool {
 	return isReached && s.ring.Behind(l, x) && s.oms[x].applied < s.ring[l].Purged
 }
 
+// mustInstall reports whether an OM that the leader reaches can only catch up by installing a checkpoint. Since
+// RATIS-2487 that includes an OM whose next entry is the first of the leader's log.
+func (m *model) mustInstall(s *state, x int8) bool {
+	l := s.leader()
+	if l < 0 || l == x || s.oms[x].process != up || !s.areConnected(l, x) {
+		return false
+	}
+	lacksPrevious := s.ring[l].Members().Has(x) && s.ring.Orphan(l, x, m.previousEntry(s, l))
+	return s.needsCheckpoint(x) || lacksPrevious && !s.ring.Installed(l, x)
+}
+
 // previousEntry returns what Ratis needs to decide whether leader l can name the entry before the one
 // that it sends.
 func (m *model) previousEntry(s *state, l int8) raft.Previous {
-	return raft.Previous{Database: s.oms[l].flushed, Notifies: m.notifiesForPrevious}
+	return raft.Previous{Database: s.oms[l].flushed, Notifies: m.notifiesForPrevious, SparesInstalled: m.sparesInstalled}
 }

@@ -70,13 +70,13 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.From = key.Node + "/install"
 	case (t.Action == "start" || t.Action == "restart") && is.members.HasProvider:
 		key.Caption = name + " " + t.Action + "s, and builds its snapshot provider from the configuration"
-	case t.Action == "heal" && t.After.needsCheckpoint(x):
+	case t.Action == "heal" && m.mustInstall(t.After, x):
 		key.Caption = name + " reconnects, and needs a checkpoint"
 		key.Subject = key.Node
 		key.DecidedBy = logCell(t.After.leader(), t.After.ring[t.After.leader()].Purged)
 	case t.Action == "heal" && canCatchUpFromLog(t.After, x):
 		key.Caption = name + " reconnects, and needs no checkpoint"
-	case t.Action == "write" && x == t.After.leader() && !canCommit(t.After):
+	case t.Action == "write" && x == t.After.leader() && !m.canCommit(t.After):
 		key.Name = "Write waits"
 		key.Caption = name + " takes a write, which waits: too few OMs can store it"
 	case t.Action == "commit" && x == t.After.leader() && !t.After.ring[x].At(t.After.ring[x].Commit).Conf():
@@ -123,17 +123,17 @@ func canCatchUpFromLog(s *state, x int8) bool {
 		return false
 	}
 	lacksEntries := s.ring[x].Last < s.ring[l].Last
-	return lacksEntries && s.ring.Match(l, x) >= s.ring[l].Purged && !s.needsCheckpoint(x)
+	return lacksEntries && s.ring.Match(l, x) >= s.ring[l].Purged
 }
 
 // canCommit reports whether a majority is running, connected to the leader, and in no need of a checkpoint.
-func canCommit(s *state) bool {
+func (m *model) canCommit(s *state) bool {
 	l := s.leader()
 	count := 0
 	members := s.ring[l].Members()
 	for x := range int8(oms) {
 		isConnectedMember := members.Has(x) && (x == l || s.areConnected(l, x))
-		if isConnectedMember && s.oms[x].process == up && !s.needsCheckpoint(x) {
+		if isConnectedMember && s.oms[x].process == up && !m.mustInstall(s, x) {
 			count++
 		}
 	}

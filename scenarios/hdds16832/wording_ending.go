@@ -94,7 +94,7 @@ func isFirstPeerLeftOut(at engine.Moment) bool {
 
 // missingPeerEffect says when the missing peer matters, and whether it comes to that in this run.
 func (n narrator) missingPeerEffect(at engine.Moment) string {
-	if first := kit.FirstStep(at.Trace, func(s *state) bool { return s.leader() >= 0 && lacksLeader(s, om1) }); first >= 0 {
+	if first := kit.FirstStep(at.Trace, func(s *state) bool { return s.leader() >= 0 && n.lacksLeader(s, om1) }); first >= 0 {
 		return fmt.Sprintf("At step %d om1 needs that peer's checkpoint, and cannot download it.", first)
 	}
 	if !isFirstPeerLeftOut(at) {
@@ -132,7 +132,7 @@ func (n narrator) describeFailure(at engine.Moment) string {
 	x := victim(at)
 	end := stateAt(at, at.Trace.Len())
 	succeeds := kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[x].install.Status == ha.Downloaded }) >= 0
-	if !succeeds && end.needsCheckpoint(x) && lacksLeader(end, x) {
+	if !succeeds && n.mustInstall(end, x) && n.lacksLeader(end, x) {
 		return omTitles[x] + " fails every install, and stays behind"
 	}
 	return omTitles[x] + " fails to install a checkpoint"
@@ -154,9 +154,9 @@ func (n narrator) warnOfFailure(at engine.Moment) string {
 func (n narrator) failureEffect(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	switch x := victim(at); {
-	case lacksLeader(s, x) && s.oms[x].install.From != s.leader():
+	case n.lacksLeader(s, x) && s.oms[x].install.From != s.leader():
 		return "The download from the former leader ends in a NullPointerException."
-	case lacksLeader(s, x):
+	case n.lacksLeader(s, x):
 		return "The download ends in a NullPointerException, and so will every retry. " +
 			omTitles[x] + " stays behind until it restarts, or another OM leads."
 	}
@@ -168,7 +168,7 @@ func (n narrator) describeLag(at engine.Moment) string {
 	switch x := victim(at); {
 	case x < 0:
 		return ""
-	case lacksLeader(s, x):
+	case n.lacksLeader(s, x):
 		return omTitles[x] + " cannot download the checkpoint, and stays behind"
 	case n.knownLimit(at) == "limit-already":
 		return omTitles[x] + " is notified forever to install a checkpoint that it has"
@@ -186,7 +186,7 @@ func (n narrator) describeHang(at engine.Moment) string {
 }
 
 func (n narrator) whyStuck(at engine.Moment) string {
-	if s := stateAt(at, at.Harm); lacksLeader(s, victim(at)) {
+	if s := stateAt(at, at.Harm); n.lacksLeader(s, victim(at)) {
 		return lacksFirstPeer
 	}
 	return map[string]string{
@@ -196,7 +196,7 @@ func (n narrator) whyStuck(at engine.Moment) string {
 }
 
 func (n narrator) describePatch(at engine.Moment) string {
-	if s := stateAt(at, at.Harm); lacksLeader(s, victim(at)) {
+	if s := stateAt(at, at.Harm); n.lacksLeader(s, victim(at)) {
 		return addsAlways
 	}
 	return kit.Only(victim(at) >= 0, "The patch only completes the snapshot provider, which is not the cause here.")
@@ -272,7 +272,7 @@ func (n narrator) describeSkippedEvent(at engine.Moment) string {
 		return omTitles[x] + " has downloaded the checkpoint, and has no error to log"
 	case s.oms[x].install.Status == ha.Downloaded:
 		return omTitles[x] + " has the checkpoint already, and needs no second try"
-	case s.needsCheckpoint(x) && lacksLeader(s, x):
+	case n.mustInstall(s, x) && n.lacksLeader(s, x):
 		return omTitles[x] + " has no checkpoint, and is still behind"
 	}
 	return ""

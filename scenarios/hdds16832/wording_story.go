@@ -39,7 +39,7 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 		if endsWithoutCommits(at.Trace) { // or only the versions that handle the error would seem to halt
 			words.Outcome = "nothing commits"
 		}
-		if lacksLeader(s, x) && s.oms[x].install.From == s.leader() {
+		if n.lacksLeader(s, x) && s.oms[x].install.From == s.leader() {
 			words.Impact = "Every retry fails too. " + name + " stays behind until it restarts, or another OM leads."
 		}
 	case "catch-up":
@@ -47,7 +47,7 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 		words.Impact = "While it is behind, " + name + " does not count towards a majority."
 	}
 	switch {
-	case x == om1 && lacksLeader(s, x):
+	case x == om1 && n.lacksLeader(s, x):
 		words.Why = copiedTooEarly + " Falling behind only exposes this."
 		words.Patch = patch
 	case n.knownLimit(at) == "limit-waiting":

@@ -1,6 +1,7 @@
 package hdds16832_test
 
 import (
+	"strings"
 	"testing"
 
 	"interleave/engine"
@@ -30,6 +31,23 @@ func TestOutcomeNamesHalt(t *testing.T) {
 		at := engine.Moment{Trace: f.Trace, Step: f.Marks.Failure, Harm: f.Marks.Failure, Rule: "no-unhandled-error", Acts: -1}
 		if got := s.Ending(setup).Synopsis(at).Outcome; got != want {
 			t.Errorf("%s: %q, want %q", preset, got, want)
+		}
+	}
+}
+
+// With Ratis 3.3.1, an OM needs a checkpoint even if the leader still has its next entry, but not the one before.
+func TestReconnectCaptionFollowsRatis(t *testing.T) {
+	s := hdds16832.Scenario()
+	_, events, _ := s.Preset("control-min-commit")
+	const reconnects = 50
+	for ratis, want := range map[string]string{"3-2-1": "needs no checkpoint", "3-3-1": "needs a checkpoint"} {
+		setup, err := s.Setup("purge=min-commit cut=on ratis=" + ratis)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := engine.Replay(setup.Machine(), events[:reconnects]).KeyEvent(reconnects).Caption
+		if !strings.HasSuffix(got, want) {
+			t.Errorf("with ratis=%s the caption is %q, want it to end with %q", ratis, got, want)
 		}
 	}
 }

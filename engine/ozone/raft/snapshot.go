@@ -17,6 +17,9 @@ type Previous struct {
 	// (LogAppender.shouldInstallSnapshot, since RATIS-2487). Otherwise the model appends anyway, which
 	// older versions of Ratis could not.
 	Notifies bool
+	// SparesInstalled means that the leader needs no previous entry for a follower whose own snapshot ends with
+	// that entry (RATIS-2500). Ratis learns this from the answer to a notification, and the model knows it at once.
+	SparesInstalled bool
 }
 
 // Orphan reports whether leader l notifies follower f only because it has purged the entry before the
@@ -24,6 +27,9 @@ type Previous struct {
 func (r *Ring) Orphan(l, f int8, p Previous) bool {
 	purged := r[l].Purged
 	if !p.Notifies || purged <= 0 {
+		return false
+	}
+	if p.SparesInstalled && r.Installed(l, f) {
 		return false
 	}
 	hasEntryToSend := purged < r[l].Last

@@ -208,7 +208,7 @@ func (g *VersionResults) endingBesideOther(a *Result) Ending {
 			continue
 		}
 		switch {
-		case e.Conclusion.Kind == RunFails && other.Of.Extended.violates(a.Extended.endingProperty()):
+		case e.Conclusion.Kind == RunFails && other.Of.Extended.violates(a.Extended.EndingProperty()):
 			return a.Extended.Ending(nil)
 		case e.Outcome == Unfit && other.Of.Extended.End != Unfit:
 			return a.Extended.endingAs(Well, nil)
@@ -289,7 +289,7 @@ func (g *VersionResults) explainBoxes() (Explanation, bool) {
 			}
 			f := b.Of.Extended
 			tailFails := f.End == Open && f.endingStep() >= 0
-			counterexampleLeavesTail := !isPrefix(path.At.Schedule, f.Schedule)
+			counterexampleLeavesTail := !f.Schedule.HasPrefix(path.At.Schedule)
 			if tailFails && counterexampleLeavesTail && e.FailureStep >= 0 {
 				alone := f.describeViolation(f.momentAt(f.endingStep(), f.endingStep()))
 				// Without this sentence, the reader would think that only the counterexample fails.
@@ -315,5 +315,5 @@ func (b VersionResult) failureProperty() string {
 	case b.Outlook != nil:
 		return b.Outlook.Property
 	}
-	return b.Of.Extended.endingProperty()
+	return b.Of.Extended.EndingProperty()
 }

@@ -132,7 +132,7 @@ func (f *ExtendedRun) complete(replay Replayer) *ExtendedRun {
 // start of its tail. It also returns nil if the tail was cut at its length limit.
 func (f *ExtendedRun) Enter(schedule engine.Schedule) *ExtendedRun {
 	own := len(schedule)
-	entersTail := own > f.Own && isPrefix(schedule, f.Schedule)
+	entersTail := own > f.Own && f.Schedule.HasPrefix(schedule)
 	if !entersTail || f.Stop == AtLengthLimit {
 		return nil
 	}

@@ -7,6 +7,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
+	"interleave/engine/explore"
 )
 
 // Result answers all questions about one run at the step shown: whether it has failed, how it ends,
@@ -179,7 +180,7 @@ func (a *Result) WithoutTail() address.Address {
 	if preset == "" || a.Extended == nil || own >= len(at.Schedule) {
 		return at
 	}
-	if whole := a.extendPreset(at.Setup, at.Schedule[:own:own]).Schedule; !isPrefix(at.Schedule, whole) {
+	if whole := a.extendPreset(at.Setup, at.Schedule[:own:own]).Schedule; !whole.HasPrefix(at.Schedule) {
 		return at
 	}
 	return cutAt(at, own)
@@ -190,10 +191,6 @@ func cutAt(at address.Address, last int) address.Address {
 	cut := at.At(last).Dropped().At(min(last, at.Step))
 	cut.Look.Ending = cut.Preset == "" // an address that names no preset needs this mark for findOrigin to recognize one
 	return cut
-}
-
-func isPrefix(start, whole engine.Schedule) bool {
-	return len(start) <= len(whole) && slices.Equal(start, whole[:len(start)])
 }
 
 // RunEnding returns how the run ends if the system is left alone after it. The result must have an
@@ -282,3 +279,18 @@ func (a *Result) MissingPatches() (components []string) {
 	}
 	return components
 }
+
+// ViolationStep returns the step at which the run violates the property that it is about. If the run's main
+// violation is of another property, it returns the step of the failure instead, because that other property
+// may only describe a cause. ok is then false unless the failure occurs within the run's own events.
+func (a *Result) ViolationStep(property string) (step int, ok bool) {
+	v, ok := a.Run().MainViolation()
+	f := a.Extended
+	if !ok || v.Property == property || f == nil {
+		return v.Step, ok
+	}
+	return f.Marks.Failure, f.Marks.Failure >= 0 && f.Marks.Failure <= f.Own
+}
+
+// Searched returns the result of an earlier search of a setup, as far as the run's source knows one.
+func (a *Result) Searched(setup engine.Setup) (explore.Result, bool) { return a.source.Searched(setup) }

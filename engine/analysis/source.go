@@ -5,6 +5,8 @@ import (
 	"sync"
 
 	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/explore/results"
 )
 
 // Source computes the expensive parts of an [Result]. A server's source caches them, and decides
@@ -18,6 +20,8 @@ type Source interface {
 	Decide(*ExtendedRun) *ExtendedRun
 	// LookAhead returns the result of [OutlookQuery.Search], or nil if it does not search now.
 	LookAhead(OutlookQuery) *OutlookResult
+	// Searched returns the result of an earlier search of a whole setup, if there is one. It starts none.
+	Searched(engine.Setup) (explore.Result, bool)
 }
 
 // Searching returns a [Source] that runs a search when asked for it, and blocks until it is done.
@@ -51,6 +55,9 @@ func (replayingSource) Extend(setup engine.Setup, schedule engine.Schedule) *Ext
 }
 func (replayingSource) Decide(f *ExtendedRun) *ExtendedRun    { return f }
 func (replayingSource) LookAhead(OutlookQuery) *OutlookResult { return nil }
+func (replayingSource) Searched(setup engine.Setup) (explore.Result, bool) {
+	return results.FindInTable(setup)
+}
 
 // maxReusedMachines is more than the presets of a report need.
 const maxReusedMachines = 64

@@ -122,7 +122,7 @@ func standingFaults(s *engine.Scenario) (faults []string) {
 
 var ozoneIssue = regexp.MustCompile(`^(HDDS|RATIS)-[0-9]+$`)
 
-var standingForm = regexp.MustCompile(`^(open at|fixed by) SYSTEM [0-9a-f]{8} \(20\d\d-[01]\d-[0-3]\d\)(, in no release yet|, in release \S+|, before any release had the bug|, fixed later by \S+)?$`)
+var standingForm = regexp.MustCompile(`^(open at|fixed by) SYSTEM [0-9a-f]{8} \(20\d\d-[01]\d-[0-3]\d\)(, in no release yet|, in release \S+|, before any release had the bug|, with a fix in pull request \S+)?$`)
 
 func lintKeys(t *testing.T, s *engine.Scenario) {
 	t.Helper()

@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine/address"
 	"interleave/engine/export/wiki"
-	"interleave/engine/report/findings"
+	"interleave/engine/report/credit"
 	"interleave/engine/sentences"
 	"interleave/engine/teach/notes"
 )
@@ -89,7 +89,7 @@ func jiraNoteMarkup() noteMarkup {
 func (w walkthrough) formatWiki(m markup, words noteMarkup) string {
 	var b strings.Builder
 	s := w.source.At.Scenario
-	fmt.Fprintf(&b, "%s\n\n%s%s\n", m.heading(m.escape(w.title())), m.formatCredit(findings.CreditOf(s)), m.escape(notes.Credit))
+	fmt.Fprintf(&b, "%s\n\n%s%s\n", m.heading(m.escape(w.title())), m.formatCredit(credit.Of(s)), m.escape(notes.Credit))
 	for i, n := range w.judgedNotes {
 		stop := n.Stop
 		fmt.Fprintf(&b, "\n%s%d. %s\n\n", words.heading, i+1, words.title(stop.Title))
@@ -108,7 +108,7 @@ func (w walkthrough) formatWiki(m markup, words noteMarkup) string {
 			b.WriteString("\n" + words.quote(blocks) + "\n")
 		}
 	}
-	if list := m.formatFindings(findings.Of(s)); list != "" {
+	if list := m.formatFindings(w.source.judgePatch()); list != "" {
 		b.WriteString("\n" + strings.TrimSuffix(list, "\n"))
 	}
 	if w.link == "" { // a link has the same data, and a comment has no room to repeat it

@@ -24,6 +24,7 @@ type notesPage struct {
 func (w walkthrough) formatHTML() string {
 	s := w.source.At.Scenario
 	p := notesPage{shell: newShell(s, w.title(), "notes.js"), identity: w.identity, link: w.link}
+	p.patch = w.source.judgePatch()
 	texts := newTextTable(&p.data, w.out)
 	left := maxPageSteps
 	var signs diagram.Signs

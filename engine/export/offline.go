@@ -13,7 +13,6 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/render/commentary"
 	"interleave/engine/render/timeline"
-	"interleave/engine/report/findings"
 	"interleave/engine/sentences"
 )
 
@@ -54,7 +53,7 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 	s := r.buildSheet()
 	title := sentences.Escape(r.title())
 	p := offlinePageData{shell: newShell(r.at.Scenario, title, "offline.js"), At: r.at.Step + r.tail}
-	p.findings = findings.OfRun(r.at)
+	p.patch = Source{At: r.at, Searches: r.searches}.judgePatch()
 	p.notices = r.notices
 	p.StartName = cmp.Or(r.at.Scenario.StartName, "the start")
 	if r.at.Scenario.FromFile() {

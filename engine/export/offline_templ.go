@@ -756,7 +756,7 @@ func versionView(p offlinePageData, v version) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = findingList(p.findings).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = findingList(p.patch).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -12,16 +12,17 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/report/findings"
+	"interleave/engine/report/credit"
 	"interleave/engine/sentences"
+	"interleave/engine/verdict/patch"
 	"interleave/static"
 )
 
 // A shell is what a saved run and saved notes have around their content.
 type shell struct {
 	title         string
-	credit        findings.Credit
-	findings      []findings.Finding
+	credit        credit.Credit
+	patch         patch.Result
 	style, script string
 	notices       []string // stand above the content
 	data          scriptData
@@ -34,11 +35,10 @@ func newShell(s *engine.Scenario, title, script string) shell {
 		style += static.Content("tree.css")
 	}
 	return shell{
-		title:    title,
-		credit:   findings.CreditOf(s),
-		findings: findings.Of(s),
-		style:    style,
-		script:   asciiScript(static.Saved(script)), // esbuild leaves regular expressions as they are
+		title:  title,
+		credit: credit.Of(s),
+		style:  style,
+		script: asciiScript(static.Saved(script)), // esbuild leaves regular expressions as they are
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/recorded"
-	"interleave/engine/report/findings"
 	"interleave/engine/report/fix"
 	"interleave/engine/teach/notes"
 )

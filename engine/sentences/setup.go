@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/answer"
 	"interleave/engine/systems"
 )
 
@@ -31,11 +32,83 @@ func Spell(s *engine.Scenario, sentence string) string {
 }
 
 // SetupVersions names the code that the components run: "unpatched", "patched", "patched on om1 only", or
-// the titles of other versions.
+// the titles of other versions. A fix that consists of several switches has its [FixName].
 func SetupVersions(setup engine.Setup) string {
+	versions := nameVersions(setup)
+	changes := followUpChanges(setup)
+	if changes == nil {
+		return versions
+	}
+	if _, isUniform := commonVersion(setup); isUniform {
+		return "with “" + FixName(setup) + "”"
+	}
+	return versions + ", with “" + strings.Join(changes, " + ") + "”"
+}
+
+// FixName returns the name of a fix that all nodes of a setup have: the title of their version, and those of the other
+// switches that belong to a follow-up, as in "patch + write the tree first".
+func FixName(setup engine.Setup) string {
+	version, _ := commonVersion(setup)
+	if patched, ok := setup.Scenario().Patched(); ok && isPatchVersion(patched, version.Key) {
+		version.Title = "patch"
+	}
+	return strings.Join(append([]string{version.Title}, followUpChanges(setup)...), " + ")
+}
+
+// FurtherChanges returns what the [FixName] of a setup adds to that of a smaller fix, or "" if it has another version.
+func FurtherChanges(setup, smaller engine.Setup) string {
+	version, _ := commonVersion(setup)
+	if other, _ := commonVersion(smaller); other != version {
+		return ""
+	}
+	shared := followUpChanges(smaller)
+	return strings.Join(slices.DeleteFunc(followUpChanges(setup), func(title string) bool { return slices.Contains(shared, title) }), " + ")
+}
+
+// commonVersion returns the version of the first node that is not unpatched, or else the unpatched version. isUniform
+// reports whether all nodes run it.
+func commonVersion(setup engine.Setup) (version engine.Option, isUniform bool) {
+	keys := map[string]bool{}
+	hasFix := false
+	for _, sw := range setup.Scenario().Switches {
+		if !sw.Version || isAbsent(setup, sw) {
+			continue
+		}
+		chosen := setup.Chosen(sw)
+		keys[chosen.Key] = true
+		if !hasFix {
+			version = chosen
+			hasFix = chosen.Key != sw.Choices[0].Key
+		}
+	}
+	return version, len(keys) == 1
+}
+
+// followUpChanges returns the titles of a setup's choices that are no versions, and that a follow-up in answer.txt sets.
+func followUpChanges(setup engine.Setup) (titles []string) {
+	s := setup.Scenario()
+	for _, sw := range s.Switches {
+		chosen := setup.Chosen(sw)
+		if sw.Version || chosen.Key == sw.Choices[0].Key || slices.Contains(titles, chosen.Title) {
+			continue
+		}
+		setsChoice := func(followUp answer.Statement) bool {
+			changed, err := s.Setup(followUp.Value("set"))
+			return err == nil && changed.Is(sw.Key, chosen.Key)
+		}
+		if slices.ContainsFunc(answer.Select(s.Answer, answer.FollowUp), setsChoice) {
+			titles = append(titles, chosen.Title)
+		}
+	}
+	return titles
+}
+
+func isAbsent(in engine.Setup, sw engine.Switch) bool { return sw.Absent != nil && sw.Absent(in) != "" }
+
+// nameVersions is like [SetupVersions], but ignores the switches that are no versions.
+func nameVersions(setup engine.Setup) string {
 	sc := setup.Scenario()
 	patched, hasPatch := sc.Patched()
-	isAbsent := func(in engine.Setup, sw engine.Switch) bool { return sw.Absent != nil && sw.Absent(in) != "" }
 	var names []string
 	var onlyVersion string // the whole phrase, if names has one entry
 	components := map[string][]string{}
@@ -53,8 +126,7 @@ func SetupVersions(setup engine.Setup) string {
 			}
 			continue
 		}
-		chosen := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return setup.Is(sw.Key, o.Key) })
-		name := "“" + sw.Choices[chosen].Title + "”"
+		name := "“" + setup.Chosen(sw).Title + "”"
 		onlyVersion = "with " + name
 		if hasPatch && isPatchVersion(patched, setup.Get(sw.Key)) {
 			name = "the patch"

@@ -22,11 +22,10 @@ type storedRow struct {
 
 // A storedTable is Check's table of one report, with the judgement of each row that a page has asked for.
 type storedTable struct {
-	check    *checktable.Table
-	replayer analysis.Source // keeps the machines on which counterexamples are replayed
-	judged   sync.Map        // from a versionsKey to its storedRow
-	results  sync.Map        // from a setup to its stored explore.Result
-	safe     sync.Map        // from a setup to the result of provesSafe
+	check   *checktable.Table
+	judged  sync.Map // from a versionsKey to its storedRow
+	results sync.Map // from a setup to its stored explore.Result
+	safe    sync.Map // from a setup to the result of provesSafe
 }
 
 // storedTables maps each report to its *storedTable. Stored results never change, and judging a row replays its
@@ -37,13 +36,16 @@ func storedTableOf(s *engine.Scenario) *storedTable {
 	if known, ok := storedTables.Load(s); ok {
 		return known.(*storedTable)
 	}
-	replayer := analysis.Replaying()
-	table := &storedTable{check: checktable.NewWithSource(s, replayer), replayer: replayer}
-	if !s.FromFile() { // the cache must not keep an opened file alive
-		storedTables.Store(s, table)
+	table := &storedTable{check: checktable.New(s)}
+	if s.FromFile() { // the cache must not keep an opened file alive
+		return table
 	}
-	return table
+	known, _ := storedTables.LoadOrStore(s, table)
+	return known.(*storedTable)
 }
+
+// TableOf returns the table of a report's Check page, which all callers share. The report must not change afterwards.
+func TableOf(s *engine.Scenario) *checktable.Table { return storedTableOf(s).check }
 
 // judgeRowOf returns what is stored about the versions of a setup, whatever the setup's settings are.
 func (t *storedTable) judgeRowOf(setup engine.Setup) storedRow {
@@ -185,6 +187,6 @@ func (t *storedTable) findResult(setup engine.Setup) (explore.Result, bool) {
 
 // passesWithPatch reports whether the events of an address, and their tail, have no failure with the patch on all nodes.
 func (t *storedTable) passesWithPatch(at address.Address) bool {
-	patched := analysis.Analyze(t.replayer, at).UnderRole(engine.SetupPatched)
+	patched := analysis.Analyze(t.check.Replayer(), at).UnderRole(engine.SetupPatched)
 	return patched != nil && patched.Extended.Marks.Failure < 0
 }

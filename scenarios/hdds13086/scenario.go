@@ -18,9 +18,12 @@ var files embed.FS
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-13086", Issue: "HDDS-13086", Revision: 1,
-		System:     systems.Ozone(),
-		Area:       "Datanode",
-		Standing:   engine.Standing{Commit: "08c565a3", Date: "2025-08-06", Fixed: true, Release: "2.1.0", Unreleased: true},
+		System: systems.Ozone(),
+		Area:   "Datanode",
+		Standing: engine.Standing{
+			Commit: "08c565a3", Date: "2025-08-06", Fixed: true, Release: "2.1.0", Unreleased: true,
+			URL: "https://github.com/apache/ozone/commit/08c565a3fb68ff192eb3843227dc9e3219c05033",
+		},
 		Unreleased: true,
 		Title:      "One container is reconciled twice at once",
 		Impact:     "Two threads of a datanode work on the same replica.",

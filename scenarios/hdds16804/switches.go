@@ -10,7 +10,7 @@ import (
 func switches() []engine.Switch {
 	options := []engine.Option{
 		{Key: "shipped", Title: "unpatched", Note: "a command is dropped as a duplicate if an equal task is in flight. A task of an old term is dropped when it gets a thread"},
-		{Key: "requeue", Title: "keep the duplicate", Note: "the proposed patch. The last duplicate is kept, and queued if its term is newer and the old task is dropped"},
+		{Key: "requeue", Title: "keep the duplicate", Note: "the patch. The last duplicate is kept, and queued if its term is newer and the old task is dropped"},
 		{Key: "term-in-key", Title: "term in task equality", Note: "an idea that the ticket rejects. The same command of a new term is another task",
 			Rejected: "two reconciliations of one container can run at once"},
 		{Key: "peers-in-key", Title: "peers in task equality", Note: "before HDDS-13086. A reconciliation with other peers is another task"},

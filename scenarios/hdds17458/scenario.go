@@ -25,7 +25,7 @@ func Scenario() *engine.Scenario {
 		ID: "hdds-17458", Issue: "HDDS-17458", Revision: 3,
 		System:   systems.Ozone(),
 		Area:     "Ozone Manager",
-		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
+		Standing: engine.Standing{Commit: "376c0bac", Date: "2027-01-02", AsOf: "2027-01-02"},
 		Title:    "A deleted bucket comes back",
 		Impact:   "One Ozone Manager deletes it, another one keeps it.",
 		Goal:     "Make one OM delete the bucket, and another refuse.",

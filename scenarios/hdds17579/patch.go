@@ -26,6 +26,20 @@ var diffs = map[string][]engine.Hunk{
 	}}},
 }
 
+// standings says where the follow-ups stand that have real code.
+var standings = map[string]engine.Standing{
+	"term-check-lease-fix": {
+		PullRequest: "12421", AsOf: "2027-01-02", URL: "https://github.com/apache/ozone/pull/12421",
+		Remark: "It does a little more than the model’s version, since a follower must also know its leader. " +
+			"It also does a little less: a ready leader still answers a read without a hint at once.",
+	},
+	"term-check-in-order": {
+		Project: "Ratis", Commit: "37286781", Date: "2026-12-17", Fixed: true, AsOf: "2027-01-02",
+		URL:    "https://github.com/apache/ratis/commit/37286781f0a81eb130014e0fad5838afb6664760",
+		Remark: "Ozone master has Ratis 3.3.1, which lacks it.",
+	},
+}
+
 // recordStatusCall records the leader status on which a read, a write or a service of OM x relies.
 func (m *model) recordStatusCall(s *state, x int8, rec *engine.Recorder) {
 	if rec == nil {

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/report/findings"
 )
 
 // lastLine returns the last line of a command's output, which scripts match.

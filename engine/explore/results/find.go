@@ -10,33 +10,51 @@ import (
 // Find returns the stored search or simulation of one setup. Like [Read], it leaves out a result that
 // no longer fits the model.
 func Find(setup engine.Setup) (explore.Result, bool) {
-	text := setup.Scenario().Verdicts
-	name := setup.Name()
-	if name == "" {
-		text = setup.Scenario().ReportVerdicts
-		name = reportBlockHeading(setup)
-	}
-	return findBlock(setup, text, name)
+	text, heading := locate(setup)
+	return findBlock(setup, text, heading)
 }
 
-// Peek returns the stored verdict on each property of a declared setup. It builds no machine and replays nothing, so it
-// is far cheaper than [Find], but ok is true only if the stored results are known to be current.
-func Peek(setup engine.Setup) (byProperty map[string]engine.Outcome, ok bool) {
+// locate returns the text and the heading under which the result of a setup is stored, unless it is only for Check.
+func locate(setup engine.Setup) (text, heading string) {
+	if name := setup.Name(); name != "" {
+		return setup.Scenario().Verdicts, name
+	}
+	return setup.Scenario().ReportVerdicts, reportBlockHeading(setup)
+}
+
+// Skim is like [FindInTable] for a search, but builds no machine and replays nothing, so it is far cheaper. Its answers
+// lack their titles and reasons, and all count as required and applicable. ok is true only if the stored results are
+// known to be current.
+func Skim(setup engine.Setup) (r explore.Result, ok bool) {
 	s := setup.Scenario()
-	if !s.VerdictsAreCurrent || setup.Name() == "" {
-		return nil, false
+	if !s.VerdictsAreCurrent {
+		return r, false
 	}
-	lines, ok := blockLines(s.Verdicts, setup.Name())
+	lines, ok := blockLines(locate(setup))
 	if !ok {
-		return nil, false
+		lines, ok = blockLines(s.ReportVerdicts, tableBlockHeading(setup))
 	}
-	byProperty = map[string]engine.Outcome{}
+	if !ok {
+		return r, false
+	}
+	r, err := parseCounts(lines[0])
+	if err != nil || r.Simulation != nil {
+		return explore.Result{}, false
+	}
 	for _, line := range lines[1:] {
-		answer, _, _ := strings.Cut(line, ", ")
-		name, verdict, _ := strings.Cut(answer, " ")
-		byProperty[name] = engine.Outcome(verdict)
+		name, _, _ := strings.Cut(line, " ")
+		a := explore.Answer{Name: name, Kind: engine.KindAlways, Loop: -1}
+		if parseAnswer(s, line, &a) != nil {
+			return explore.Result{}, false
+		}
+		if a.Finish != engine.NoFinish {
+			a.Kind = engine.KindEventually
+		} else if a.Verdict == engine.Reached || a.Verdict == engine.NotReached {
+			a.Kind = engine.KindReachable
+		}
+		r.Answers = append(r.Answers, a)
 	}
-	return byProperty, true
+	return r, true
 }
 
 func findBlock(setup engine.Setup, text, heading string) (explore.Result, bool) {

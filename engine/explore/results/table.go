@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/answer"
 	"interleave/engine/explore"
 	"interleave/engine/explore/rollout"
 )
@@ -20,7 +21,7 @@ func FindInTable(setup engine.Setup) (explore.Result, bool) {
 	return findBlock(setup, setup.Scenario().ReportVerdicts, tableBlockHeading(setup))
 }
 
-func tableBlockHeading(setup engine.Setup) string { return rollout.Topic + " " + setup.Words() }
+func tableBlockHeading(setup engine.Setup) string { return string(answer.Table) + " " + setup.Words() }
 
 // PrintInTable returns the result of a search as text in which [FindInTable] finds it.
 func PrintInTable(setup engine.Setup, r explore.Result) string {

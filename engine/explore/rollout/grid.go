@@ -4,19 +4,18 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/answer"
 	"interleave/engine/explore"
 )
 
 // A Grid is the plan of Check's grid, which has a column for each fix and a row for each failure. A cell runs the
-// searches of its row with the versions of its column. Package grid judges the cells.
+// searches of its row with the versions of its column. Package patch judges the cells.
 type Grid struct {
 	// Columns begins with the unpatched version and the patch. The follow-ups come next, and then the other fixes.
 	Columns []Column
 	// Failures begins with the ticket's bug. It ends with the further properties that are searched in the same settings.
 	Failures []Failure
 	Notes    []Note
-	// WorsensUpgrade is true if answer.txt says that a partial upgrade adds a failure.
-	WorsensUpgrade bool
 
 	searches []CellSearch // the result of Searches
 }
@@ -30,7 +29,7 @@ const (
 // A Note is a sentence of the author about some cells, rows or columns.
 type Note struct {
 	Says     string
-	Versions []string // the keys of the columns' versions; nil if the note is about whole rows
+	Versions []string // the keys of the columns' choices; nil if the note is about whole rows
 	Presets  []string // of the rows; a preset without a row only shows what the note says
 }
 
@@ -54,7 +53,7 @@ func (g Grid) listSearches() (all []CellSearch) {
 	for _, failure := range g.Failures {
 		for _, search := range failure.Searches {
 			for _, column := range g.Columns {
-				setup, isAllowed := column.In(search.Base)
+				setup, isAllowed := column.On(search.Base, failure.Nodes)
 				if !isAllowed {
 					continue
 				}
@@ -66,6 +65,23 @@ func (g Grid) listSearches() (all []CellSearch) {
 				all[i].Properties = append(all[i].Properties, search.Property)
 			}
 		}
+	}
+	return all
+}
+
+// Statements returns those of a report's answer.txt, and one for each known limitation that the file omits.
+func Statements(s *engine.Scenario) []answer.Statement {
+	all := answer.Parse(s.Answer)
+	for _, preset := range s.Presets {
+		listsPreset := func(st answer.Statement) bool { return st.IsAboutFailure() && st.Value("preset") == preset.Name }
+		if !preset.IsLimit() || slices.ContainsFunc(all, listsPreset) {
+			continue
+		}
+		limit := answer.Statement{Topic: answer.Leaves, Says: preset.Title, Lines: []string{"preset " + preset.Name}, IsImplied: true}
+		if preset.Tag() != "" {
+			limit.Topic = answer.Finds
+		}
+		all = append(all, limit)
 	}
 	return all
 }

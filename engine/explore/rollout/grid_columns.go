@@ -1,30 +1,40 @@
 package rollout
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 
 	"interleave/engine"
+	"interleave/engine/answer"
 	"interleave/engine/compare"
-	"interleave/engine/internal/answertext"
+	"interleave/engine/sentences"
 )
 
-// followUpTopic is the topic of the statements in answer.txt that add a change to the patch.
-const followUpTopic = "follow-up"
-
-// A Column is one fix, on every node. Its Row has the versions and the title, but no setups.
+// A Column is one fix. Its Row has the versions and the title, but no setups.
 type Column struct {
 	Row
-	Subtitle   string // the author's words for a follow-up
-	IsFollowUp bool   // it has the patch, and is compared with the patch instead of the unpatched version
+	// FollowUp is the statement that declares a further change on top of the patch. It is zero for other columns.
+	FollowUp answer.Statement
 }
 
-// HasVersion reports whether the column's nodes run one of the versions with the given keys.
-func (c Column) HasVersion(keys []string) bool { return slices.Contains(keys, c.key) }
+// IsFollowUp reports whether the column has the patch and a further change.
+func (c Column) IsFollowUp() bool { return c.FollowUp.Topic != "" }
+
+// HasChoice reports whether the column sets some switch to one of the given keys.
+func (c Column) HasChoice(keys []string) bool {
+	return slices.ContainsFunc(c.versions, func(a engine.Assignment) bool { return slices.Contains(keys, a.Choice) })
+}
+
+// On is like [Row.In], but gives the fix only to some components. If nodes is nil, all get it.
+func (c Column) On(base engine.Setup, nodes []string) (setup engine.Setup, ok bool) {
+	if nodes != nil {
+		isLeftOut := func(a engine.Assignment) bool { return !slices.Contains(nodes, switchOf(base.Scenario(), a).Component) }
+		c.versions = slices.DeleteFunc(slices.Clone(c.versions), isLeftOut)
+	}
+	return c.In(base)
+}
 
 // addColumns adds the columns of the grid. A version that is a follow-up gets no second column.
-func (p *Plan) addColumns(patched engine.Setup, statements []answertext.Statement) {
+func (p *Plan) addColumns(patched engine.Setup, statements []answer.Statement) {
 	unpatched := p.bases[0]
 	p.Grid.Columns = []Column{{Row: everywhere(unpatched, unpatched)}, {Row: everywhere(patched, patched)}}
 	for _, statement := range statements {
@@ -51,8 +61,8 @@ func (p *Plan) addColumn(column Column) {
 
 // newFollowUpColumn returns the column of a follow-up. ok is false for another statement, and for a follow-up with a
 // mistake, which the Report shows.
-func newFollowUpColumn(patched engine.Setup, statement answertext.Statement) (column Column, ok bool) {
-	if statement.Topic != followUpTopic {
+func newFollowUpColumn(patched engine.Setup, statement answer.Statement) (column Column, ok bool) {
+	if statement.Topic != answer.FollowUp {
 		return column, false
 	}
 	s := patched.Scenario()
@@ -64,8 +74,10 @@ func newFollowUpColumn(patched engine.Setup, statement answertext.Statement) (co
 	if err != nil {
 		return column, false
 	}
-	column = Column{Row: everywhere(after, before), Subtitle: statement.Value("headline"), IsFollowUp: true}
-	column.Title = cmp.Or(nameChanges(after, before), column.Title)
+	column = Column{Row: everywhere(after, before), FollowUp: statement}
+	if setup, isAllowed := column.In(s.Default()); isAllowed {
+		column.Title = sentences.FixName(setup)
+	}
 	return column, true
 }
 
@@ -80,7 +92,7 @@ func everywhere(setup, before engine.Setup) (r Row) {
 		if isAbsent || !sw.Version && !isChanged {
 			continue
 		}
-		choice := chosen(setup, sw)
+		choice := setup.Chosen(sw)
 		r.versions = append(r.versions, engine.Assignment{Key: sw.Key, Choice: choice.Key})
 		if sw.Version && r.key == "" && (setup == unpatched || !unpatched.Is(sw.Key, choice.Key)) {
 			r.key = choice.Key
@@ -103,21 +115,4 @@ func (r *Row) extendToAbsentNodes(setup engine.Setup, like engine.Switch) {
 			r.versions = append(r.versions, engine.Assignment{Key: sw.Key, Choice: choice})
 		}
 	}
-}
-
-// nameChanges joins the titles of the switches' choices in which two setups differ. Other pages use the same titles.
-func nameChanges(after, before engine.Setup) string {
-	var titles []string
-	for _, sw := range after.Scenario().Switches {
-		title := chosen(after, sw).Title
-		if after.Get(sw.Key) != before.Get(sw.Key) && !slices.Contains(titles, title) {
-			titles = append(titles, title)
-		}
-	}
-	return strings.Join(titles, " + ")
-}
-
-func chosen(setup engine.Setup, sw engine.Switch) engine.Option {
-	key := setup.Get(sw.Key)
-	return sw.Choices[slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key })]
 }

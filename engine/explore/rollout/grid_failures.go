@@ -5,30 +5,19 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/answer"
 	"interleave/engine/compare"
-	"interleave/engine/internal/answertext"
-)
-
-// A Group is a heading above some rows of the grid.
-type Group int
-
-// The groups, in the order of the page.
-const (
-	TicketBug Group = iota
-	OutsideScope
-	SideEffects
-	// Ungrouped is for a row whose signs decide its group.
-	Ungrouped
 )
 
 // A Failure is a row of the grid.
 type Failure struct {
-	Name     string // "" if the author gives none, and the property must name the row
-	Group    Group
-	IsNew    bool // the ticket does not mention it
-	Searches []Search
-	Presets  []string // their runs show the failure
-	Points   []string // the words of its statements in answer.txt
+	Name        string // "" if the author gives none, and the property must name the row
+	IsTicketBug bool
+	Searches    []Search
+	// Nodes has the components that get the fix, if the failure belongs to a partial upgrade. Otherwise it is nil.
+	Nodes []string
+	// Statements has what answer.txt says of the failure. The first one classifies it, and the others add cases.
+	Statements []answer.Statement
 }
 
 // A Search is a property in some settings.
@@ -37,133 +26,146 @@ type Search struct {
 	Property string
 }
 
-// judgedProperty returns the name of the property by which a report's patch is judged, or "".
-func judgedProperty(s *engine.Scenario) string {
+// JudgedProperty returns the name of the property by which a report's patch is judged, or "".
+func JudgedProperty(s *engine.Scenario) string {
 	report, _ := s.ReportPreset()
 	return cmp.Or(s.FixRule, report.Headline)
 }
 
-// addFailures adds the rows of the grid that need no search to be known.
-func (p *Plan) addFailures(s *engine.Scenario, statements []answertext.Statement) {
-	p.Grid.Failures = []Failure{p.newTicketBug(s, statements)}
-	for _, statement := range statements {
-		if countsAgainstPatch(statement) {
-			p.addFailure(s, statement)
-		}
+// Statement returns the statement that classifies the failure, or the zero value.
+func (f Failure) Statement() answer.Statement {
+	if f.Statements == nil {
+		return answer.Statement{}
 	}
-	for _, preset := range s.Presets {
-		isListed := slices.ContainsFunc(statements, func(st answertext.Statement) bool {
-			return isAboutFailure(st) && st.Value("preset") == preset.Name
-		})
-		if preset.IsLimit() && preset.CostAt == 0 && !isListed {
-			p.addFailure(s, answertext.Statement{Topic: "leaves", Says: preset.Title, Lines: []string{"preset " + preset.Name}})
-		}
-	}
-	p.moveSharedSearches()
-	for _, statement := range statements {
-		if property := statement.Value("rule"); statement.Topic == Topic && property != "" {
-			failure := p.Grid.Failures[0].WithProperty(property)
-			failure.Name = statement.Says
-			p.Grid.Failures = append(p.Grid.Failures, failure)
-		}
-	}
+	return f.Statements[0]
 }
 
-// WithProperty returns a row without a name or a group, which searches another property in the settings of f.
-func (f Failure) WithProperty(name string) Failure {
-	other := Failure{Group: Ungrouped}
+// Presets returns the names of the runs that show the failure.
+func (f Failure) Presets() (all []string) {
+	for _, statement := range f.Statements {
+		all = append(all, statement.Values("preset")...)
+	}
+	return all
+}
+
+// HasProperty reports whether some search of the row is about a property.
+func (f Failure) HasProperty(name string) bool {
+	return slices.ContainsFunc(f.Searches, func(search Search) bool { return search.Property == name })
+}
+
+// WithProperty returns a row without a name, which searches another property in the settings of f.
+func (f Failure) WithProperty(name string) (other Failure) {
 	for _, search := range f.Searches {
 		other.addSearch(Search{search.Base, name})
 	}
 	return other
 }
 
-// newTicketBug returns the first row. It has the settings of the table, and those that the patch is said to fix.
-func (p *Plan) newTicketBug(s *engine.Scenario, statements []answertext.Statement) (bug Failure) {
-	for i, base := range p.bases {
-		if p.Assumptions[i] == "" {
-			bug.addSearch(Search{base, judgedProperty(s)})
+// addFailures adds the rows of the grid that need no search to be known.
+func (p *Plan) addFailures(s *engine.Scenario, statements []answer.Statement) {
+	p.addTicketBug(s, statements)
+	for _, statement := range statements {
+		if countsAgainstPatch(s, statement) {
+			p.addFailure(s, statement)
 		}
 	}
+	p.moveSharedSearches()
 	for _, statement := range statements {
-		if _, isOtherFix := CandidateOf(s, statement); isOtherFix || statement.Topic != "fixes" {
+		if property := statement.Value("rule"); statement.Topic == answer.Table && property != "" {
+			failure := p.Grid.Failures[0].WithProperty(property)
+			failure.Name = statement.Says
+			failure.Statements = []answer.Statement{statement}
+			failure.addSearches(parseSetups(s, statement.Values("search")), []string{property})
+			p.Grid.Failures = append(p.Grid.Failures, failure)
+		}
+	}
+}
+
+// addTicketBug adds the first row, and one for each further form of the bug. The first row has the settings of the
+// table, and those that the patch is said to fix.
+func (p *Plan) addTicketBug(s *engine.Scenario, statements []answer.Statement) {
+	bug := Failure{IsTicketBug: true}
+	for i, base := range p.bases {
+		if p.Assumptions[i] == "" {
+			bug.addSearch(Search{base, JudgedProperty(s)})
+		}
+	}
+	var forms []Failure
+	for _, statement := range statements {
+		if _, isOtherFix := CandidateOf(s, statement); isOtherFix || statement.Topic != answer.Fixes {
+			continue
+		}
+		setups := SetupsOf(s, statement)
+		if name := statement.Value("row"); name != "" && bug.Name != "" && setups != nil {
+			form := Failure{Name: name, IsTicketBug: true, Statements: []answer.Statement{statement}}
+			form.addSearches(setups, PropertiesOf(s, statement))
+			forms = append(forms, form)
 			continue
 		}
 		bug.Name = cmp.Or(bug.Name, statement.Value("row"), statement.Value("headline"))
-		bug.addSearches(parseSetups(s, statement.Values("search")), propertiesOf(s, statement))
+		bug.Statements = append(bug.Statements, statement)
+		bug.addSearches(parseSetups(s, statement.Values("search")), PropertiesOf(s, statement))
 	}
-	return bug
+	p.Grid.Failures = append([]Failure{bug}, forms...)
 }
 
-func isAboutFailure(statement answertext.Statement) bool {
-	return statement.Topic == "leaves" || statement.Topic == "worsens" || statement.Topic == "finds"
+// IsCost reports whether a statement is about a price of the patch that violates no property.
+func IsCost(s *engine.Scenario, statement answer.Statement) bool {
+	preset, _ := PresetOf(s, statement)
+	return statement.IsAboutFailure() && (statement.Value("cell") != "" || preset.CostAt > 0)
 }
 
 // countsAgainstPatch reports whether a statement is a limit, a gap or a failure without a kind, or asks for a row.
-func countsAgainstPatch(statement answertext.Statement) bool {
-	if !isAboutFailure(statement) || statement.Value("cell") != "" { // a cell shows a cost
+func countsAgainstPatch(s *engine.Scenario, statement answer.Statement) bool {
+	if !statement.IsAboutFailure() || IsCost(s, statement) {
 		return false
 	}
-	kind := statement.Value("kind")
-	return kind == "limit" || kind == "gap" || kind == "" || statement.Value("row") != ""
+	kind := statement.Kind()
+	return kind == answer.Limit || kind == answer.Gap || kind == "" || statement.Value("row") != ""
 }
 
-// addFailure adds the row of a statement, if its failure happens with the patch on all nodes.
-func (p *Plan) addFailure(s *engine.Scenario, statement answertext.Statement) {
-	failure := Failure{
-		Name:   cmp.Or(statement.Value("row"), statement.Value("headline"), statement.Value("short"), statement.Says),
-		Group:  OutsideScope,
-		IsNew:  statement.Topic == "finds" || slices.Contains(statement.Lines, "new"),
-		Points: []string{statement.Says},
-	}
-	if statement.Topic == "worsens" {
-		failure.Group = SideEffects
-	}
-	setups := parseSetups(s, statement.Values("search"))
-	if preset, ok := findPreset(s, statement); ok {
-		if preset.CostAt > 0 {
-			return
-		}
-		failure.Presets = []string{preset.Name}
-		if setups == nil {
-			setups = parseSetups(s, []string{preset.Setup})
-		}
-	}
+// addFailure adds the row of a statement, if its failure happens with the patch on all nodes. A partial upgrade gets a
+// row only if it is said to be worse than none: that it has the ticket's bug is for the table of nodes to show.
+func (p *Plan) addFailure(s *engine.Scenario, statement answer.Statement) {
+	setups := SetupsOf(s, statement)
 	if setups == nil {
 		return
 	}
+	failure := Failure{Name: cmp.Or(statement.Value("row"), statement.Brief()), Statements: []answer.Statement{statement}}
 	if patched, _ := compare.WithRole(setups[0], engine.SetupPatched); patched != setups[0] {
-		p.Grid.WorsensUpgrade = p.Grid.WorsensUpgrade || failure.Group == SideEffects && isPartlyPatched(setups[0])
-		return
-	}
-	failure.addSearches(setups, propertiesOf(s, statement))
-	if statement.Value("short") == "-" && statement.Value("row") == "" {
-		if p.joinEarlierRow(failure) {
+		failure.Nodes = UpgradedNodes(setups[0])
+		if statement.Topic != answer.Worsens || failure.Nodes == nil || hasOtherVersion(setups[0]) {
 			return
 		}
-		failure.Name = cmp.Or(statement.Value("headline"), statement.Says)
+	}
+	failure.addSearches(setups, PropertiesOf(s, statement))
+	if statement.IsFurtherCase() && statement.Value("row") == "" && p.joinEarlierRow(failure) {
+		return
 	}
 	p.Grid.Failures = append(p.Grid.Failures, failure)
 }
 
-func isPartlyPatched(setup engine.Setup) bool {
+// UpgradedNodes returns the components that run another version than the unpatched one.
+func UpgradedNodes(setup engine.Setup) (nodes []string) {
 	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
-	return setup != unpatched && !hasOtherVersion(setup)
+	for _, a := range setup.Against(unpatched) {
+		nodes = append(nodes, switchOf(setup.Scenario(), a).Component)
+	}
+	return nodes
 }
 
 // joinEarlierRow adds a further case of a failure to the nearest row with its property, other than the ticket's bug. It
 // reports whether there is such a row.
 func (p *Plan) joinEarlierRow(further Failure) bool {
-	for i := len(p.Grid.Failures) - 1; i > 0; i-- {
+	for i := range slices.Backward(p.Grid.Failures) {
 		row := &p.Grid.Failures[i]
-		if !row.HasProperty(further.Searches[0].Property) {
+		if row.IsTicketBug || !row.HasProperty(further.Searches[0].Property) || !slices.Equal(row.Nodes, further.Nodes) {
 			continue
 		}
 		for _, search := range further.Searches {
 			row.addSearch(search)
 		}
-		row.Presets = append(row.Presets, further.Presets...)
-		row.Points = append(row.Points, further.Points...)
+		row.Statements = append(row.Statements, further.Statements...)
 		return true
 	}
 	return false
@@ -175,15 +177,12 @@ func (p *Plan) joinEarlierRow(further Failure) bool {
 func (p *Plan) moveSharedSearches() {
 	bug := &p.Grid.Failures[0]
 	hasOwnRow := func(search Search) bool {
-		return slices.ContainsFunc(p.Grid.Failures[1:], func(f Failure) bool { return slices.Contains(f.Searches, search) })
+		return slices.ContainsFunc(p.Grid.Failures[1:], func(f Failure) bool {
+			return f.Nodes == nil && slices.Contains(f.Searches, search)
+		})
 	}
 	others := slices.DeleteFunc(slices.Clone(bug.Searches[1:]), hasOwnRow)
 	bug.Searches = append(bug.Searches[:1], others...)
-}
-
-// HasProperty reports whether some search of the row is about a property.
-func (f Failure) HasProperty(name string) bool {
-	return slices.ContainsFunc(f.Searches, func(search Search) bool { return search.Property == name })
 }
 
 func (f *Failure) addSearches(setups []engine.Setup, properties []string) {
@@ -201,6 +200,15 @@ func (f *Failure) addSearch(search Search) {
 	}
 }
 
+// SetupsOf returns the setups in which a statement is searched: those of its lines "search", or else that of its preset.
+func SetupsOf(s *engine.Scenario, statement answer.Statement) []engine.Setup {
+	texts := statement.Values("search")
+	if preset, ok := PresetOf(s, statement); ok && texts == nil {
+		texts = []string{preset.Setup + " " + statement.Value("set")}
+	}
+	return parseSetups(s, texts)
+}
+
 // parseSetups skips a text with a mistake, which the Report shows.
 func parseSetups(s *engine.Scenario, texts []string) (all []engine.Setup) {
 	for _, text := range texts {
@@ -211,17 +219,19 @@ func parseSetups(s *engine.Scenario, texts []string) (all []engine.Setup) {
 	return all
 }
 
-// propertiesOf returns the names of the properties that a statement is about.
-func propertiesOf(s *engine.Scenario, statement answertext.Statement) []string {
+// PropertiesOf returns the names of the properties that a statement is about. There is at least one, which may be "".
+func PropertiesOf(s *engine.Scenario, statement answer.Statement) []string {
 	if named := statement.Values("rule"); named != nil {
 		return named
 	}
-	preset, _ := findPreset(s, statement)
-	return []string{cmp.Or(preset.Headline, judgedProperty(s))}
+	preset, _ := PresetOf(s, statement)
+	return []string{cmp.Or(preset.Headline, JudgedProperty(s))}
 }
 
-func findPreset(s *engine.Scenario, statement answertext.Statement) (engine.Preset, bool) {
-	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == statement.Value("preset") })
+// PresetOf returns the preset that a statement names.
+func PresetOf(s *engine.Scenario, statement answer.Statement) (engine.Preset, bool) {
+	name := statement.Value("preset")
+	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == name })
 	if i < 0 {
 		return engine.Preset{}, false
 	}

@@ -7,12 +7,9 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/answer"
 	"interleave/engine/compare"
-	"interleave/engine/internal/answertext"
 )
-
-// Topic is the topic of the statements in answer.txt that are about the table.
-const Topic = "table"
 
 // A Plan has the rows of a table, and the settings in which they are searched. Without a patch it has no rows.
 type Plan struct {
@@ -71,19 +68,19 @@ func New(s *engine.Scenario) (p Plan) {
 	}
 	base, _ := compare.WithRole(s.Default(), engine.SetupUnpatched)
 	p.addCase(base, nil, "", "")
-	answer := answertext.Parse(s.Answer)
-	statements := slices.DeleteFunc(slices.Clone(answer), func(s answertext.Statement) bool { return s.Topic != Topic })
-	p.IsDeclared = len(statements) > 0
-	p.declareEach(statements, p.declareCase)
+	statements := Statements(s)
+	aboutTable := slices.DeleteFunc(slices.Clone(statements), func(s answer.Statement) bool { return s.Topic != answer.Table })
+	p.IsDeclared = len(aboutTable) > 0
+	p.declareEach(aboutTable, p.declareCase)
 	patch := p.newUpgrade(patched)
 	p.Nodes = patch.Nodes
 	p.Sets = patch.Sets
 	p.addVersions()
-	p.declareEach(statements, p.declareWords)
-	p.addCandidates(s)
+	p.declareEach(aboutTable, p.declareWords)
+	p.addCandidates(s, statements)
 	if p.Sets != nil {
-		p.addColumns(patched, answer)
-		p.addFailures(s, answer)
+		p.addColumns(patched, statements)
+		p.addFailures(s, statements)
 		p.Grid.searches = p.Grid.listSearches()
 	}
 	p.setups = p.listSetups()
@@ -164,6 +161,9 @@ func (p Plan) RowOf(setup engine.Setup) (r Row, ok bool) {
 
 // Setups returns each setup that the Check page searches: for the rows, the grid and the candidates.
 func (p Plan) Setups() []engine.Setup { return slices.Clone(p.setups) }
+
+// Has reports whether the Check page searches a setup.
+func (p Plan) Has(setup engine.Setup) bool { return slices.Contains(p.setups, setup) }
 
 func (p Plan) listSetups() []engine.Setup {
 	all := p.RowSetups()

@@ -6,20 +6,19 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/compare"
-	"interleave/engine/internal/answertext"
+	"interleave/engine/answer"
 )
 
-func (p *Plan) declareEach(statements []answertext.Statement, declare func(answertext.Statement) error) {
+func (p *Plan) declareEach(statements []answer.Statement, declare func(answer.Statement) error) {
 	for _, s := range statements {
 		if err := declare(s); err != nil {
-			p.Mistakes = append(p.Mistakes, fmt.Sprintf("answer.txt, “%s: %s”: %v", Topic, s.Says, err))
+			p.Mistakes = append(p.Mistakes, fmt.Sprintf("answer.txt, “%s: %s”: %v", s.Topic, s.Says, err))
 		}
 	}
 }
 
 // declareCase applies a statement if it is about settings.
-func (p *Plan) declareCase(s answertext.Statement) error {
+func (p *Plan) declareCase(s answer.Statement) error {
 	var set []engine.Assignment
 	for word := range strings.FieldsSeq(s.Value("settings")) {
 		key, choice, _ := strings.Cut(word, "=")
@@ -34,7 +33,7 @@ func (p *Plan) declareCase(s answertext.Statement) error {
 
 // declareWords applies a statement that is not about settings. It can set versions aside, omit them, add a note to
 // the grid, or give the table's remark.
-func (p *Plan) declareWords(s answertext.Statement) error {
+func (p *Plan) declareWords(s answer.Statement) error {
 	if s.Value("settings") != "" || s.Value("rule") != "" || s.Value("tag") != "" {
 		return nil // declareCase, addFailures and the step page apply these
 	}
@@ -58,7 +57,7 @@ func (p *Plan) declareWords(s answertext.Statement) error {
 	return nil
 }
 
-func (p *Plan) declareNote(s answertext.Statement) error {
+func (p *Plan) declareNote(s answer.Statement) error {
 	scenario := p.bases[0].Scenario()
 	note := Note{Says: s.Says, Presets: s.Values("preset")}
 	for _, preset := range note.Presets {
@@ -67,7 +66,10 @@ func (p *Plan) declareNote(s answertext.Statement) error {
 		}
 	}
 	for key := range strings.FieldsSeq(s.Value("version")) {
-		if !slices.ContainsFunc(compare.Every(p.bases[0]), func(v compare.Version) bool { return v.Key == key }) {
+		offersKey := func(sw engine.Switch) bool {
+			return slices.ContainsFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key })
+		}
+		if !slices.ContainsFunc(scenario.Switches, offersKey) {
 			return fmt.Errorf("no version is called %s", engine.Quote(key))
 		}
 		note.Versions = append(note.Versions, key)

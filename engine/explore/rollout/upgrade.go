@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/answer"
 	"interleave/engine/compare"
-	"interleave/engine/internal/answertext"
 )
 
 // maxNodes is the largest number of nodes for which a table has a row for every subset.
@@ -80,8 +80,8 @@ func (p *Plan) newUpgrade(fixed engine.Setup) (u Upgrade) {
 
 // CandidateOf returns the setup of a statement that asks for a verdict on a fix other than the patch. Such a
 // statement has the topic "fixes", and searches a setup with a version that is neither unpatched nor patched.
-func CandidateOf(s *engine.Scenario, statement answertext.Statement) (setup engine.Setup, ok bool) {
-	if statement.Topic != "fixes" || statement.Value("search") == "" {
+func CandidateOf(s *engine.Scenario, statement answer.Statement) (setup engine.Setup, ok bool) {
+	if statement.Topic != answer.Fixes || statement.Value("search") == "" {
 		return setup, false
 	}
 	setup, err := s.Setup(statement.Value("search"))
@@ -101,8 +101,8 @@ func hasOtherVersion(setup engine.Setup) bool {
 
 // addCandidates adds an upgrade for each fix other than the patch. Several statements about the same fix add only one
 // upgrade.
-func (p *Plan) addCandidates(s *engine.Scenario) {
-	for _, statement := range answertext.Parse(s.Answer) {
+func (p *Plan) addCandidates(s *engine.Scenario, statements []answer.Statement) {
+	for _, statement := range statements {
 		setup, ok := CandidateOf(s, statement)
 		if !ok {
 			continue

@@ -18,7 +18,7 @@ type Version struct {
 	TermInKey bool
 	// KeepsEqual means that the supervisor keeps the last command that equalled a task in
 	// flight. If the task is dropped without running and the command's term is
-	// newer than the task's, the command is queued (the proposed patch).
+	// newer than the task's, the command is queued (the patch of HDDS-16804).
 	KeepsEqual bool
 }
 

@@ -61,9 +61,9 @@ func (b Banner) String() string {
 	if b.Text != "" {
 		b.Text += "."
 	}
-	parts := []string{b.Text, b.Skipped, b.Mark, b.Line, b.Remark}
+	parts := []string{b.Text, b.Skipped, b.Mark, b.Line, b.Note.String(), b.Remark}
 	if b.IsOutcome {
-		parts = []string{b.Mark, b.Text, b.Line, b.Remark}
+		parts = []string{b.Mark, b.Text, b.Line, b.Note.String(), b.Remark}
 	}
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " ")
 }
@@ -124,6 +124,5 @@ func (h Headline) textWidth() string {
 }
 
 func (b Banner) lineClass() string {
-	result, _ := b.splitLine()
-	return lengthClass((len(b.Skipped) + len(result) + len(b.Remark) + b.LinksLength) / 2)
+	return lengthClass((len(b.Skipped) + len(b.Line) + len(b.Remark) + b.LinksLength) / 2)
 }

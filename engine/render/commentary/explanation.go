@@ -6,8 +6,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/answer"
 	"interleave/engine/compare"
-	"interleave/engine/report/fix"
 )
 
 // An explanation is the part of the story below the events. It appears once the run has failed, or has come to a good
@@ -114,7 +114,7 @@ func limitLabel(s *engine.Scenario, preset string) string {
 		return ""
 	}
 	isOurs := slices.ContainsFunc(s.Presets, func(p engine.Preset) bool { return p.Name == preset && p.Tag() != "" })
-	if kind := fix.KindOfPreset(s.Answer, preset); isOurs && kind != fix.StatedLimit {
+	if kind := answer.KindOfPreset(s.Answer, preset); isOurs && kind != answer.Limit {
 		return notInTicket
 	}
 	return "known limitation"

@@ -18,8 +18,6 @@ import (
 const (
 	convergedText = "The replicas have converged"
 	inOtherRuns   = "In other runs"
-	// limitSign begins the part of a headline's line that a page draws as an amber note.
-	limitSign = string(analysis.Warning) + " "
 	// noViolationText is what [band.Band.Agreement] says if nothing is compared. A model's page omits it, because its
 	// boxes say more.
 	noViolationText = "No property is violated at this step."
@@ -40,8 +38,7 @@ type Headline struct {
 	IsWin     bool // a reader has caused the ticket's failure. The step page ignores it: only a task has a goal
 	IsFinale  bool // the run ends here, and a patch has prevented its failure
 
-	NamesFinding bool   // Line ends with a warning of a gap or a regression that other runs show
-	GapPreset    string // the preset that shows that finding, if it belongs to the run's own settings
+	Note PatchNote // follows Line
 }
 
 // Headline returns the headline of the step. drawn is the step's scene, whose Outlook may become the line below it.
@@ -89,7 +86,7 @@ func (n Commentary) Headline(drawn scene.Scene) Headline {
 	case n.isUncaptionedEffect(step):
 		h.Line = n.capitalize(cmp.Or(f.Trace.Steps[step].Reason, f.Headline(step))) + "."
 	}
-	h.addLimitNote(n.limitNote())
+	h.Note = n.patchNote()
 	return h
 }
 

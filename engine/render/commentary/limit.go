@@ -4,32 +4,46 @@ import (
 	"strings"
 
 	"interleave/engine/analysis"
-	"interleave/engine/report/findings"
+	"interleave/engine/report/fix"
+	"interleave/engine/verdict/patch"
 )
 
-// A limitNote is the amber note on what the patch does not fix in other runs. The zero value is no note.
-type limitNote struct {
-	warning string
-	preset  string // that shows the finding; "" if the note is about no particular run
+// A PatchNote tells what the patch does in other runs. The zero value is no note.
+type PatchNote struct {
+	patch.Hint
+	// Tone is that of the patch, if the note gives the reason for it. A note on a failure that only remains has none.
+	Tone fix.Tone
 }
 
-// limitNote returns the note of the step. A run with a ✓ names the gap that belongs to its settings, from the step of
-// the unpatched failure on. If there is no such gap, the end of a patched run names the report's first gap.
-func (n Commentary) limitNote() limitNote {
-	isPastFailure := n.ownBox().Sign == analysis.Good && n.Step >= n.Verdict.Boxes[0].Step
-	if isPastFailure || n.isFinale() {
-		if note := n.nearestGap(); note.warning != "" {
-			return note
+// IsSet reports whether there is a note.
+func (note PatchNote) IsSet() bool { return note.Rest != "" }
+
+// String returns the note as a sentence after its sign, or "".
+func (note PatchNote) String() string {
+	return strings.TrimSpace(note.Tone.Mark() + " " + note.Condition + " " + note.Rest)
+}
+
+// judgePatch returns what the report's patch does, as far as the run's source knows the searches.
+func (n Commentary) judgePatch() patch.Result { return patch.Of(n.scenario()).Judge(n.Result.Searched) }
+
+// patchNote returns the note of the step. The end of a patched run says why the patch is not green, if it is amber or
+// red. Otherwise a run with a ✓ names the failure that belongs to its settings, from the step of the unpatched failure on.
+func (n Commentary) patchNote() PatchNote {
+	if n.isFinale() && !n.hasOtherVersion() {
+		result := n.judgePatch()
+		if warning := result.Warning(); warning != "" {
+			return PatchNote{patch.Hint{Condition: inOtherRuns + ",", Rest: warning}, result.Tone()}
 		}
 	}
-	if !n.isFinale() || n.hasOtherVersion() {
-		return limitNote{}
+	isPastFailure := n.ownBox().Sign == analysis.Good && n.Step >= n.Verdict.Boxes[0].Step
+	if isPastFailure || n.isFinale() {
+		return n.nearestFailure()
 	}
-	return limitNote{warning: findings.Warning(n.scenario())}
+	return PatchNote{}
 }
 
-// nearestGap returns the note of [findings.Nearest], if the boxes show ✕ unpatched and ✓ patched.
-func (n Commentary) nearestGap() (note limitNote) {
+// nearestFailure returns the note of [patch.Plan.Nearest], if the boxes show ✕ unpatched and ✓ patched.
+func (n Commentary) nearestFailure() (note PatchNote) {
 	if len(n.Verdict.Boxes) < 2 || n.hasOtherVersion() {
 		return note
 	}
@@ -37,32 +51,7 @@ func (n Commentary) nearestGap() (note limitNote) {
 	if unpatched.Sign != analysis.Bad || patched.Sign != analysis.Good || unpatched.Outlook != nil {
 		return note
 	}
-	note.warning, note.preset = findings.Nearest(n.Result.At.Setup, unpatched.Of.Summarize(unpatched.Step).Property)
+	property := unpatched.Of.Summarize(unpatched.Step).Property
+	note.Hint = patch.Of(n.scenario()).Nearest(n.Result.At.Setup, property, n.Result.Searched)
 	return note
-}
-
-// addLimitNote ends the line with a note, unless that is the zero value.
-func (h *Headline) addLimitNote(note limitNote) {
-	if note.warning == "" {
-		return
-	}
-	h.Line = strings.TrimSpace(h.Line + " " + limitSign + note.warning)
-	h.NamesFinding = true
-	h.GapPreset = note.preset
-}
-
-// splitLine divides Line into the result of this run, and the patch's limit in other runs. The limit is what follows
-// limitSign, or "".
-func (h Headline) splitLine() (result, limit string) {
-	i := strings.LastIndex(h.Line, limitSign)
-	if !h.NamesFinding || i < 0 {
-		return h.Line, ""
-	}
-	return strings.TrimSpace(h.Line[:i]), h.Line[i+len(limitSign):]
-}
-
-// splitLimit divides a limit into its condition, such as "In other runs,", and the rest.
-func splitLimit(limit string) (condition, rest string) {
-	condition, rest, _ = strings.Cut(limit, ", ")
-	return condition + ",", rest
 }

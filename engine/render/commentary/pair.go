@@ -50,7 +50,7 @@ func (n Commentary) PairBanner(second Commentary, names [2]string, d *compare.Di
 		}
 	}
 	if isModel && differByThePatch(n.Result.At.Setup, second.Result.At.Setup) {
-		b.addLimitNote(second.nearestGap()) // at every step, like the ✓ in the title that it qualifies
+		b.Note = second.nearestFailure() // at every step, like the ✓ in the title that it qualifies
 	}
 	return b
 }

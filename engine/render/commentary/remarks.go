@@ -5,9 +5,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
-	"interleave/engine/report/findings"
 	"interleave/engine/report/fix"
-	"interleave/engine/sentences"
+	"interleave/engine/verdict/patch"
 )
 
 // A Remark is a paragraph that can be read without the rest of the story. Its title begins with a sign: "▲ The cause".
@@ -58,25 +57,24 @@ func (n Commentary) appendRemark(all []Remark, title, text string, tone fix.Tone
 	return append(all, Remark{strings.TrimSpace(title), n.capitalize(text), tone})
 }
 
-// Warnings returns what a picture of this one run would hide. The first warning says that the run's versions fail in
-// another order. The second is the first finding against the patch; its title says if only other runs show it.
+// OtherRuns returns what a picture of this one run would hide: that its versions fail in another order, what the patch
+// does in all orders, and the finding that this run shows.
 //
-// The finding is omitted while neither the run nor its [Commentary.Remarks] involve a patch. It is also omitted if the
-// patched run fails for another reason, because a reader would take the finding's evidence to be about that failure.
-func (n Commentary) Warnings() []Remark {
+// The patch is omitted while neither the run nor its [Commentary.Remarks] involve one. It is also omitted if the patched
+// run fails and is no finding, because a reader would take the verdict to be about that failure.
+func (n Commentary) OtherRuns() []Remark {
 	all := n.appendRemark(nil, "▲ "+otherRunText, n.describeFailingOrder(), fix.Warning)
-	setup := n.extended().Setup
-	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
-	if setup == unpatched && n.explain() == nil {
+	if setup := n.extended().Setup; setup == patch.Without(setup) && n.explain() == nil {
 		return all
 	}
+	result := n.judgePatch()
+	finding, isFinding := result.FindingOf(n.Result.At)
 	patched := n.Result.UnderRole(engine.SetupPatched)
-	if patched != nil && patched.Extended.Marks.Failure >= 0 && !findings.IsShownBy(n.Result.At) {
+	if isFinding {
+		all = n.appendRemark(all, finding.Label, finding.Text(), "")
+	} else if patched == nil || patched.Extended.Marks.Failure >= 0 {
 		return all
 	}
-	title := findings.Heading
-	if !findings.IsShownBy(n.Result.At) {
-		title = inOtherRuns + ": " + sentences.Uncapitalize(title)
-	}
-	return n.appendRemark(all, "▲ "+title, findings.DescribeFirst(n.Result.At), fix.Warning)
+	summary := result.Summary()
+	return n.appendRemark(all, summary.Mark+" The patch in the model, in all runs", summary.Says, summary.Tone)
 }

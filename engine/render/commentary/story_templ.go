@@ -44,7 +44,7 @@ func (s story) render() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if s.limitNote().warning != "" {
+		if s.patchNote().IsSet() {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, " data-under-note")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -7,12 +7,9 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/explore"
 	"interleave/engine/explore/rollout"
+	"interleave/engine/report/fix"
 )
-
-// Found returns the result of a search of a setup, and false while there is none.
-type Found = func(engine.Setup) (explore.Result, bool)
 
 // A Table has the rows of one report. It is safe for concurrent use. Its methods panic if the model does.
 type Table struct {
@@ -22,12 +19,12 @@ type Table struct {
 }
 
 // New returns the table of a report.
-func New(s *engine.Scenario) *Table { return NewWithSource(s, analysis.Replaying()) }
-
-// NewWithSource is like [New], but replays counterexamples with the machines of a source that never searches.
-func NewWithSource(s *engine.Scenario, source analysis.Source) *Table {
-	return &Table{Plan: rollout.New(s), excuses: excuseCache{source: source}}
+func New(s *engine.Scenario) *Table {
+	return &Table{Plan: rollout.New(s), excuses: excuseCache{source: analysis.Replaying()}}
 }
+
+// Replayer returns the source with which the table replays counterexamples. It keeps their machines, and never searches.
+func (t *Table) Replayer() analysis.Source { return t.excuses.source }
 
 // A Cell says what the searches of one row have found.
 type Cell struct {
@@ -57,7 +54,7 @@ func (c Cell) Passes() bool {
 
 // Judge returns the cell of a row. Outside the default settings, a violation does not count against the row if the
 // patch violates the same property there: see [Table.Shared].
-func (t *Table) Judge(row rollout.Row, found Found) (cell Cell) {
+func (t *Table) Judge(row rollout.Row, found fix.Found) (cell Cell) {
 	for i, setup := range row.Setups {
 		r, isSearched := found(setup)
 		cell.IsUnsearched = cell.IsUnsearched || !isSearched
@@ -83,7 +80,7 @@ func (t *Table) Judge(row rollout.Row, found Found) (cell Cell) {
 
 // OtherFailures returns the failures that the row of a setup has in other settings, each with its run. It returns nil
 // if the table has no row for those versions.
-func (t *Table) OtherFailures(setup engine.Setup, found Found) []Finding {
+func (t *Table) OtherFailures(setup engine.Setup, found fix.Found) []Finding {
 	row, ok := t.RowOf(setup)
 	if !ok {
 		return nil
@@ -113,7 +110,7 @@ func (c *Cell) add(findings []Finding) {
 
 // patchFindings returns the findings of the fully patched row in the case with the given index. It returns nil for
 // the default settings, and for settings that the real system cannot have.
-func (t *Table) patchFindings(index int, found Found) []Finding {
+func (t *Table) patchFindings(index int, found fix.Found) []Finding {
 	if index == 0 || t.Assumptions[index] != "" {
 		return nil
 	}
@@ -123,7 +120,7 @@ func (t *Table) patchFindings(index int, found Found) []Finding {
 }
 
 // Shared returns the most serious finding against the patch in each of the other settings.
-func (t *Table) Shared(found Found) (all []Finding) {
+func (t *Table) Shared(found fix.Found) (all []Finding) {
 	for i := range t.Cases {
 		if findings := t.patchFindings(i, found); len(findings) > 0 {
 			all = append(all, mostSerious(findings))

@@ -14,6 +14,7 @@ import (
 // A Finding is a property that a search has found violated.
 type Finding struct {
 	Excuse
+	Setup    engine.Setup
 	Property string
 	Risk     string // a clause on what can happen
 	Settings string // the name of the case's settings; empty for the default settings
@@ -52,7 +53,7 @@ func (t *Table) findings(setup engine.Setup, settings string, r explore.Result) 
 		if !a.Failed() {
 			continue
 		}
-		f := Finding{Property: a.Name, Risk: "“" + a.Title + "” is violated", Settings: settings, rank: len(properties)}
+		f := Finding{Setup: setup, Property: a.Name, Risk: "“" + a.Title + "” is violated", Settings: settings, rank: len(properties)}
 		if i := slices.IndexFunc(properties, func(property engine.RuleEnding) bool { return property.Name == a.Name }); i >= 0 {
 			f.rank = i
 			f.IsLatent = properties[i].IsCause

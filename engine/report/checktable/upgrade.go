@@ -7,17 +7,21 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/explore"
 	"interleave/engine/explore/rollout"
 	"interleave/engine/internal/replicas"
+	"interleave/engine/report/fix"
 )
 
 // Needed returns the nodes that need the patch. Every row that patches all of these nodes passes, and every other row
 // fails. ok is false if the table shows no such set of nodes. The result does not prove that the other nodes can stay
 // unpatched: see [Table.IsEnough].
-func (t *Table) Needed(found Found) (nodes []string, ok bool) { return t.NeededFor(t.Patch(), found) }
+func (t *Table) Needed(found fix.Found) (nodes []string, ok bool) {
+	return t.NeededFor(t.Patch(), found)
+}
 
 // NeededFor is [Table.Needed] for any fix.
-func (t *Table) NeededFor(u rollout.Upgrade, found Found) (nodes []string, ok bool) {
+func (t *Table) NeededFor(u rollout.Upgrade, found fix.Found) (nodes []string, ok bool) {
 	isNeeded := slices.Repeat([]bool{true}, len(u.Nodes))
 	cells := make([]Cell, len(u.Sets))
 	for i, row := range u.Sets {
@@ -62,7 +66,7 @@ func hasNodes(u rollout.Upgrade, row rollout.Row, nodes []string) bool {
 // In the row where all nodes have the fix, only a failure counts, because another bug says nothing about which nodes
 // need this fix. A failure there does count, because the partial upgrade may not have been searched in the same
 // settings.
-func (t *Table) IsEnough(u rollout.Upgrade, nodes []string, others []engine.Setup, found Found) bool {
+func (t *Table) IsEnough(u rollout.Upgrade, nodes []string, others []engine.Setup, found fix.Found) bool {
 	for _, row := range u.Sets {
 		if !hasNodes(u, row, nodes) {
 			continue
@@ -83,7 +87,7 @@ func (t *Table) IsEnough(u rollout.Upgrade, nodes []string, others []engine.Setu
 
 // MixedFailure returns a failure that only a partial upgrade has: in the same settings, complete searches show that
 // its property holds before the upgrade and after it.
-func (t *Table) MixedFailure(u rollout.Upgrade, found Found) (Finding, bool) {
+func (t *Table) MixedFailure(u rollout.Upgrade, found fix.Found) (Finding, bool) {
 	holds := func(setup engine.Setup, property string) bool {
 		r, isSearched := found(setup)
 		a, _ := r.Answer(property)
@@ -95,8 +99,11 @@ func (t *Table) MixedFailure(u rollout.Upgrade, found Found) (Finding, bool) {
 				continue
 			}
 			r, _ := found(setup)
+			r.Answers = slices.DeleteFunc(slices.Clone(r.Answers), func(a explore.Answer) bool {
+				return !a.Failed() || !holds(u.Sets[0].Setups[i], a.Name) || !holds(u.Complete().Setups[i], a.Name)
+			})
 			for _, f := range t.findings(setup, t.Cases[i], r) {
-				if f.IsFailure() && holds(u.Sets[0].Setups[i], f.Property) && holds(u.Complete().Setups[i], f.Property) {
+				if f.IsFailure() {
 					return f, true
 				}
 			}
@@ -112,25 +119,26 @@ func (t *Table) Divergence(u rollout.Upgrade) (end address.Address, ok bool) {
 	key := u.Complete().Setups[0]
 	known, isKnown := t.divergences.Load(key)
 	if !isKnown {
-		known, _ = t.divergences.LoadOrStore(key, findDivergence(u))
+		known, _ = t.divergences.LoadOrStore(key, t.findDivergence(u))
 	}
 	end = known.(address.Address)
 	return end, end.Scenario != nil
 }
 
-func findDivergence(u rollout.Upgrade) (none address.Address) {
+func (t *Table) findDivergence(u rollout.Upgrade) (none address.Address) {
 	setup, events, err := u.Complete().Setups[0].Scenario().Preset(engine.ReportPresetName)
-	if err != nil {
+	if err != nil || len(u.Partial()) == 0 {
 		return none
 	}
 	base, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	for _, row := range []rollout.Row{u.Sets[0], u.Complete()} {
-		if end, hasDiverged := runToRest(row, base, events); hasDiverged || end.Scenario == nil {
+		if end, hasDiverged := t.runToRest(row, base, events); hasDiverged || end.Scenario == nil {
 			return none
 		}
 	}
 	for _, row := range u.Partial() {
-		if end, hasDiverged := runToRest(row, base, events); hasDiverged {
+		if end, hasDiverged := t.runToRest(row, base, events); hasDiverged {
+			end.Preset = engine.ReportPresetName // it has the events of that run, and so gets its title
 			return end
 		}
 	}
@@ -139,13 +147,13 @@ func findDivergence(u rollout.Upgrade) (none address.Address) {
 
 // runToRest replays events with the versions of a row, and returns the step at which the run comes to rest. That
 // address has no scenario if the run does not exist or does not end.
-func runToRest(row rollout.Row, base engine.Setup, events engine.Schedule) (end address.Address, hasDiverged bool) {
+func (t *Table) runToRest(row rollout.Row, base engine.Setup, events engine.Schedule) (end address.Address, hasDiverged bool) {
 	setup, ok := row.In(base)
 	if !ok {
 		return end, false
 	}
 	at := address.Of(setup.Scenario(), setup, events)
-	run := analysis.Analyze(analysis.Replaying(), at).Extended
+	run := t.Replayer().Extend(setup, events)
 	if run.Stop != analysis.AtRest && run.Stop != analysis.InLoop {
 		return end, false
 	}

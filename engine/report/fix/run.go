@@ -9,12 +9,12 @@ import (
 // tail. The answer is No only if that run settles and meets the property. An invariant that holds in this run
 // gives Unknown, because another run may violate it.
 func Violates(t engine.Trace, property string) Answer {
-	answer, _ := findViolation(t, property)
+	answer, _ := Violation(t, property)
 	return answer
 }
 
-// findViolation is like [Violates], and also returns the cells that show the first violation.
-func findViolation(t engine.Trace, property string) (Answer, []string) {
+// Violation is like [Violates], and also returns the cells that show the first violation.
+func Violation(t engine.Trace, property string) (Answer, []string) {
 	answer := Unknown // another run may violate an invariant
 	for _, v := range t.Steps[0].Verdicts {
 		if v.Property == property && v.Kind == engine.KindEventually {

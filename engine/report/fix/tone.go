@@ -1,5 +1,7 @@
 package fix
 
+import "strings"
+
 // Tone says how a statement is meant. Its value is the CSS class of a box with such a statement.
 // The zero value is plain text.
 type Tone string
@@ -22,3 +24,13 @@ func (t Tone) Class() string { return toneLooks[t].class }
 var toneLooks = map[Tone]struct{ mark, class string }{
 	Good: {"✓", "o"}, Warning: {"▲", "w"}, Bad: {"✕", "x"}, Neutral: {"", "q"}, Question: {"?", "r"},
 }
+
+// Sign is a short statement with a mark.
+type Sign struct {
+	Mark string // empty: none
+	Tone Tone
+	Says string
+}
+
+// String returns the mark and the statement.
+func (s Sign) String() string { return strings.TrimSpace(s.Mark + " " + s.Says) }

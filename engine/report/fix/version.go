@@ -22,12 +22,9 @@ func Scope(setup engine.Setup) string {
 
 // Failure is a declared setup in which a version violates a property.
 type Failure struct {
-	Setup     engine.Setup
-	Settings  string         // in which it differs from the setup that was asked about: "threads=2"
-	Answer    explore.Answer // of the first violated property, required ones first
-	Unpatched engine.Setup   // the same settings without the patch
-	// AlsoUnpatched says whether the unpatched version can violate that property too.
-	AlsoUnpatched Answer
+	Setup    engine.Setup
+	Settings string         // in which it differs from the setup that was asked about: "threads=2"
+	Answer   explore.Answer // of the first violated property, required ones first
 }
 
 // FailuresElsewhere returns the declared setups that run the same code as setup with other
@@ -42,8 +39,7 @@ func FailuresElsewhere(setup engine.Setup, found Found) []Failure {
 		}
 		r, searched := found(other)
 		if a, ok := firstFailure(r); searched && ok {
-			unpatched := withoutPatch(other)
-			all = append(all, Failure{other, Settings(other, setup), a, unpatched, canViolate(found, unpatched, a.Name)})
+			all = append(all, Failure{other, Settings(other, setup), a})
 		}
 	}
 	return all

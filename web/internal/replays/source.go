@@ -5,6 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/explore"
 	"interleave/web/internal/searches"
 )
 
@@ -63,3 +64,6 @@ func (s *Source) LookAhead(l analysis.OutlookQuery) (seen *analysis.OutlookResul
 	seen, s.err = s.cache.outlooks.Get(s.ctx, s.mode, l, l.Search)
 	return seen
 }
+
+// Searched implements [analysis.Source].
+func (s *Source) Searched(setup engine.Setup) (explore.Result, bool) { return s.cache.Searched(setup) }

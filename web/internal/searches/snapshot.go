@@ -6,9 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/explore/results"
-	"interleave/engine/report/checktable"
-	"interleave/engine/report/fix"
-	"interleave/engine/verdict/grid"
+	"interleave/engine/verdict"
 )
 
 // Snapshot holds the searches of one scenario at one moment. A page reads a single snapshot, so it stays consistent
@@ -67,7 +65,7 @@ func (s *Snapshot) newSearchStatus(setup engine.Setup) Status {
 	case isStored:
 		s.useStored(&status, stored)
 	case !status.HasResult:
-		isListed := setup.Name() != "" || slices.Contains(s.Table().Setups(), setup)
+		isListed := setup.Name() != "" || verdict.TableOf(s.scenario).Has(setup)
 		status.IsPending = isListed && !slices.Contains(s.results.refused, Background)
 	}
 	return status
@@ -129,19 +127,13 @@ func (s *Snapshot) IsSearching() bool {
 	return false
 }
 
-// Table returns the table of the report's Check page.
-func (s *Snapshot) Table() *checktable.Table { return s.results.tables.Get(s.scenario, checktable.New) }
-
-// Grid returns the plan of the grid on the report's Check page.
-func (s *Snapshot) Grid() *grid.Plan {
-	return s.results.grids.Get(s.scenario, func(*engine.Scenario) *grid.Plan { return grid.New(s.Table()) })
+// Found returns the result of [Snapshot.Search], if it has one.
+func (s *Snapshot) Found(setup engine.Setup) (explore.Result, bool) {
+	status := s.Search(setup)
+	return status.Result, status.HasResult
 }
 
-// JudgePatch says whether the patch of the report fixes it, given the results that found returns. If
-// the model fails, the judgement is empty.
-func (s *Snapshot) JudgePatch(found fix.Found) (j fix.Judgement) {
-	s.results.log.Contain(s.scenario, func() {
-		j = s.results.cases.Get(s.scenario, fix.New).Judge(found)
-	})
-	return j
+// Searched returns the latest result of a setup, if there is one.
+func (rs *Results) Searched(setup engine.Setup) (explore.Result, bool) {
+	return rs.Snapshot(setup.Scenario()).Found(setup)
 }

@@ -17,14 +17,14 @@ func Settings(setup, base engine.Setup) []string {
 	sc := setup.Scenario()
 	for _, sw := range sc.Settings {
 		if setup.Get(sw.Key) != base.Get(sw.Key) {
-			phrases = append(phrases, settingPhrase(sw.Title, Chosen(setup, sw)))
+			phrases = append(phrases, settingPhrase(sw.Title, setup.Chosen(sw)))
 		}
 	}
 	for _, sw := range sc.Switches {
 		if sw.Version || setup.Get(sw.Key) == base.Get(sw.Key) {
 			continue
 		}
-		phrase := settingPhrase(sw.Title, Chosen(setup, sw))
+		phrase := settingPhrase(sw.Title, setup.Chosen(sw))
 		if components, isAll := componentsWithSameChoice(setup, sw); !isAll {
 			phrase += " on " + sentences.JoinWithAnd(components)
 		}
@@ -38,7 +38,7 @@ func Settings(setup, base engine.Setup) []string {
 // AllSettings returns a phrase for the value of each setting.
 func AllSettings(setup engine.Setup) (phrases []string) {
 	for _, sw := range setup.Scenario().Settings {
-		phrases = append(phrases, settingPhrase(sw.Title, Chosen(setup, sw)))
+		phrases = append(phrases, settingPhrase(sw.Title, setup.Chosen(sw)))
 	}
 	return phrases
 }
@@ -68,12 +68,6 @@ func Whole(setup engine.Setup) string {
 		return Line(settings)
 	}
 	return Line(slices.Insert(settings, 0, sentences.SetupVersions(setup)))
-}
-
-// Chosen returns the choice of a switch in a setup.
-func Chosen(setup engine.Setup, sw engine.Switch) engine.Option {
-	key := setup.Get(sw.Key)
-	return sw.Choices[slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key })]
 }
 
 // MayUpgrade reports whether an event can change the version of a component. Its node then keeps room for a label.

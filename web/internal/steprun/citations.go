@@ -30,7 +30,7 @@ func (r *Run) findCitations() []places.Citation {
 	if r.citations == nil || !r.Offers(WithResult|WithFuture) {
 		return nil
 	}
-	if r.addr.Compares() || r.addr.Look.Found || r.isMenuRun() {
+	if r.addr.Compares() || !r.addr.Look.Found && r.isMenuRun() {
 		return nil
 	}
 	all := r.citations(r.addr, r.searches.snapshot)
@@ -85,5 +85,5 @@ func (r *Run) staysOn(run address.Address) bool {
 		return true
 	}
 	withTail := analysis.Analyze(r.replays.Known(), run.InTail(0)).Extended
-	return StartsWith(withTail.Schedule, r.addr.Schedule)
+	return withTail.Schedule.HasPrefix(r.addr.Schedule)
 }

@@ -36,8 +36,3 @@ func (r *Run) SortEvents(enabled []engine.Choice) {
 	}
 	slices.SortStableFunc(enabled, func(a, b engine.Choice) int { return place(a.Event) - place(b.Event) })
 }
-
-// StartsWith reports whether the events of part are the first events of whole.
-func StartsWith(whole, part engine.Schedule) bool {
-	return slices.Equal(whole[:min(len(whole), len(part))], part)
-}

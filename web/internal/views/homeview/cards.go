@@ -9,6 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/report/fix"
 	"interleave/engine/systems"
+	"interleave/engine/verdict/patch"
 	"interleave/web/internal/places"
 )
 
@@ -55,8 +56,8 @@ func (h *Handler) withPatchLine(c reportCard) reportCard {
 		return c
 	}
 	h.Failures.Contain(c.Scenario, func() {
-		if line, ok := h.patchLine(c.Scenario); ok {
-			c.patch = line
+		if result := patch.Of(c.Scenario).Judge(h.searched); result.HasPatch() {
+			c.patch = result.CardLine()
 		}
 	})
 	return c

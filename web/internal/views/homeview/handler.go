@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"sync"
 
-	"interleave/engine"
 	"interleave/engine/report/fix"
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/httpx"
@@ -16,18 +15,15 @@ import (
 // Handler serves the start page and the list of walkthroughs.
 type Handler struct {
 	*httpx.Env
-	patchLine PatchLine
-	content   func() startContent
-	course    []walkthrough.CoursePart
+	searched fix.Found
+	content  func() startContent
+	course   []walkthrough.CoursePart
 }
 
-// A PatchLine returns what the searches say about a report's patch by now. ok is false without a patch. It may panic
-// if the model does.
-type PatchLine func(*engine.Scenario) (line fix.Sign, ok bool)
-
-// NewHandler returns a Handler that replays the reports when the start page is first requested.
-func NewHandler(env *httpx.Env, patchLine PatchLine) *Handler {
-	h := &Handler{Env: env, patchLine: patchLine, course: places.Course(env.Places)}
+// NewHandler returns a Handler that replays the reports when the start page is first requested. searched has the results
+// by which it judges their patches.
+func NewHandler(env *httpx.Env, searched fix.Found) *Handler {
+	h := &Handler{Env: env, searched: searched, course: places.Course(env.Places)}
 	h.content = sync.OnceValue(h.newStartContent)
 	return h
 }

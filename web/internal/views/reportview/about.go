@@ -7,8 +7,9 @@ import (
 	"interleave/engine"
 	"interleave/engine/report/anchor"
 	"interleave/engine/report/claims"
-	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
+	"interleave/engine/systems"
+	"interleave/engine/verdict/patch"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/setupwords"
@@ -24,35 +25,19 @@ type aboutView struct {
 	More     bool         // more claims are still being tested
 	Share    page.ReportShare
 
-	failure failurePicture
+	failure  failurePicture
+	severity severity // has no links if the model fails
 }
 
-// lines returns the lines of the answer whose topic satisfies has.
-func (v aboutView) lines(has func(answerTopic) bool) []answerLine {
-	return slices.DeleteFunc(slices.Clone(v.Answer.Lines), func(line answerLine) bool { return !has(line.Topic) })
+// patchLines returns the lines on what the patch fixes and leaves.
+func (v aboutView) patchLines() []answerLine {
+	effects := []patch.Effect{patch.NotFixed, patch.Fixed, patch.Regression, patch.Undecided, patch.Left, patch.Cost, patch.OtherBug, patch.OtherFinding}
+	return linesOf(v.Answer.pointsWith(effects...))
 }
 
-func isNote(t answerTopic) bool            { return t == topicNotes }
-func isReproduction(t answerTopic) bool    { return t == topicReproduced }
-func isAboutOtherFixes(t answerTopic) bool { return t == topicOtherFixes }
-
-func isAboutPatch(t answerTopic) bool {
-	return !isNote(t) && !isReproduction(t) && !isAboutOtherFixes(t)
-}
-
-func (v aboutView) hasPatch() bool {
-	_, ok := v.Scenario.Patched()
-	return ok
-}
-
-// verdictTone returns the CSS class of the verdict's first sentence. It returns "" for a warning if urgent findings
-// are listed below the verdict, because those findings then carry the warning sign.
-func (v aboutView) verdictTone() string {
-	verdict := v.Answer.Verdict
-	if verdict.Tone == fix.Warning && v.Answer.reservations(v.Places, answerPoint.isUrgent) != nil {
-		return ""
-	}
-	return string(verdict.Tone)
+// canTryOwnPatch reports whether the drivers of real Ozone have recorded this report, and so can run a reader's patch.
+func (v aboutView) canTryOwnPatch() bool {
+	return systems.IsOzone(v.Scenario) && slices.ContainsFunc(v.Answer.Points, func(p patch.Point) bool { return p.Real.Citation != "" })
 }
 
 // otherSizeRunLink returns a link to a longer or shorter run of the bug than "Watch it fail" plays. If "Watch it
@@ -75,26 +60,6 @@ func (v aboutView) otherSizeRunLink() (link page.NavLink, ok bool) {
 	}
 	label := "Watch it in " + sentences.Count(short.Step, "step", "steps")
 	return page.NavLink{Label: label, Href: v.Places.Href(short) + places.WatchFragment}, true
-}
-
-// severity returns the answer to "How bad is it?". It has no links if the model fails.
-func (v aboutView) severity() severity {
-	if v.Answer.severity.parts == nil {
-		return plainSeverity(v.Scenario)
-	}
-	return v.Answer.severity
-}
-
-// evidenceClass returns the CSS class of a point's evidence: a warning for a doubt, highlighted for a run on a
-// real build, and dimmed for a result of the model.
-func evidenceClass(p answerPoint) string {
-	switch {
-	case p.Doubt != "":
-		return "w"
-	case p.isReal():
-		return "real"
-	}
-	return "dim"
 }
 
 // sourceAnchors returns the places in the source of Ozone that the model names.

@@ -6,8 +6,10 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/answer"
 	"interleave/engine/report/claims"
 	"interleave/engine/sentences"
+	"interleave/engine/verdict/patch"
 )
 
 // filterLabels lists the evidence labels of claims in the order of the filter.
@@ -131,8 +133,8 @@ func (v aboutView) evidenceURL(r claims.Row, seen claims.Sight) string {
 
 // contradictionPrefix returns the words that introduce p, a finding about the report, where it
 // contradicts one of the ticket's claims.
-func contradictionPrefix(p answerPoint) string {
-	if p.Topic == topicLeaves {
+func contradictionPrefix(p patch.Point) string {
+	if p.Topic == answer.Leaves {
 		return "Not fixed by the patch"
 	}
 	return "But"

@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/verdict/patch"
 	"interleave/scenarios/hdds17458"
 	"interleave/scenarios/hdds17579"
 	"interleave/scenarios/skeleton"
@@ -179,7 +180,7 @@ func TestFollowUpOf17579HasARun(t *testing.T) {
 	if !at.Setup.Is("om2", "term-check-laf-reject") || !strings.Contains(drawnAt(at, at.Step), "client Read: found") {
 		t.Errorf("%s shows:\n%s\nwant om2=term-check-laf-reject and \"client Read: found\"", at, drawnAt(at, at.Step))
 	}
-	if !violates(withPatch(at.Setup), at.Schedule, "fresh-allow-follower") || points[i].isReal() {
+	if !violates(patch.With(at.Setup), at.Schedule, "fresh-allow-follower") || points[i].isReal() {
 		t.Errorf("the patch alone passes %s, or the evidence is %q, want a violation of fresh-allow-follower and no real run",
 			at, points[i].evidence())
 	}

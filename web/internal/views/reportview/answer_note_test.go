@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/report/findings"
 	"interleave/engine/report/fix"
 	"interleave/scenarios/hdds17579"
 )

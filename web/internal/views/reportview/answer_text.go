@@ -2,11 +2,16 @@ package reportview
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
+	"interleave/engine/answer"
+	"interleave/engine/explore/rollout"
 	"interleave/engine/export/wiki"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/compared"
 	"interleave/engine/sentences"
+	"interleave/engine/verdict/patch"
+	"interleave/web/internal/page"
 )
 
 // ticketMarkup is the language of a tracker's comments.
@@ -38,122 +43,223 @@ func markdownMarkup() ticketMarkup {
 	}
 }
 
-// Text returns the answer as a short comment for a tracker: the verdict, what is new to the ticket,
-// what was confirmed, and how. If url is not empty, it links to the page there. Otherwise each
-// new finding has a command that replays it. The text of Check also has its grid.
-func (a reportAnswer) Text(m ticketMarkup, url string) string {
-	build := a.mainBuild()
-	var news, known strings.Builder
-	clauses := map[answerTopic][]string{}
-	commands := map[answerTopic]string{}
-	for _, p := range a.points() {
-		if p.Short == "-" || p.Kind == fix.Note && p.Short == "" {
-			continue // a ticket omits this point
-		}
-		line := p.ticketLine()
-		command := ""
-		isNewOrUnlisted := p.IsNew || p.isUnlisted
-		if url == "" && isNewOrUnlisted && p.hasRun() {
-			command = "  " + m.code + `viz step "` + p.Run.String() + `"` + m.code + "\n"
-		}
-		switch {
-		case p.IsNew && p.Kind != fix.OtherBug:
-			news.WriteString(m.bullet + m.escape(sentences.Sentence(p.ticketClause(build))) + "\n" + command)
-		case p.hasRun() || p.Doubt != "" || p.outside != "":
-			clauses[line] = append(clauses[line], p.ticketClause(build))
-			commands[line] += command
-		}
+// tableLine returns a row of a table whose cells are separated by bar.
+func tableLine(bar string, cells []string) string {
+	return bar + " " + strings.Join(cells, " "+bar+" ") + " " + bar + "\n"
+}
+
+// A comment writes an answer for a tracker.
+type comment struct {
+	reportAnswer
+	ticketMarkup
+	// url is that of the page which the comment links to. If it is empty, each new finding has a command that replays it.
+	url           string
+	upgradeAdvice string // only Check has it
+}
+
+// String returns the verdict, the table of failures, what is new to the ticket, and the evidence.
+func (c comment) String() string {
+	s := c.Scenario
+	headline := c.Headline()
+	parts := []string{
+		c.heading + c.escape(s.Issue+", in a model: "+headline.String()) + "\n",
+		c.formatParagraph("", c.Details()),
 	}
-	for _, line := range lineOrder {
-		if clauses[line] != nil {
-			label := cmp.Or(ticketLabels[line], line.label())
-			known.WriteString(m.bullet + m.formatLabel(label) + " " + m.escape(strings.Join(clauses[line], "; ")) + ".\n" + commands[line])
-		}
+	if c.HasPatch() {
+		parts = append(parts,
+			c.formatStanding(sentences.StandingOfPatch(s))+"\n",
+			c.formatTable(),
+			c.formatParagraph("", signsLegend+explainSigns(c.Grid, rollout.PatchColumn+1)),
+			c.formatParagraph("", describeTogether(c.Grid)),
+			c.formatFixes(followUpsTitle, followUpLines(c.Grid)),
+			c.formatFixes(alternativesTitle, alternativeLines(c.Grid)),
+			c.formatParagraph(upgradeLabel, c.upgradeAdvice),
+			c.formatParagraph("Bounds of the main search", c.describeBounds()),
+		)
 	}
-	title := a.Scenario.Issue + ": " + withoutOur(a.Verdict.Says)
-	var onCheck checkFindings
-	if a.onCheck != nil {
-		onCheck = *a.onCheck
-		title = a.Scenario.Issue + ", in a model: " + onCheck.headline
-	}
-	parts := []string{m.heading + m.escape(title) + "\n"}
-	if table := onCheck.grid.text(m); table != "" {
-		parts = append(parts, table)
-	}
-	if a.Verdict.Tone == fix.Good && a.bounds != "" {
-		parts = append(parts, m.formatLabel("Bounds of the main search")+" "+m.escape(a.bounds+"."+a.describeExclusions())+"\n")
-	} else if a.OwnSetup != "" {
-		parts = append(parts, m.escape("In "+a.SetupName+", "+a.OwnSetup+".")+"\n")
-	}
-	if onCheck.upgradeAdvice != "" {
-		parts = append(parts, m.formatLabel(upgradeLabel)+" "+m.escape(onCheck.upgradeAdvice)+"\n")
-	}
-	if news.Len() > 0 {
-		parts = append(parts, m.formatLabel("Not in the ticket")+"\n"+news.String())
-	}
-	parts = append(parts, m.formatLabel("Checked")+"\n"+known.String(), m.escape(a.describeMethod(build))+"\n")
-	if url != "" {
-		parts = append(parts, "Step through each run in "+m.link("Interleave", url)+".\n")
-	} else if a.onCheck != nil {
+	parts = append(parts, c.formatPoints(), c.formatParagraph("", c.describeMethod()))
+	if c.url != "" {
+		parts = append(parts, "Step through each run in "+c.link("Interleave", c.url)+".\n")
+	} else {
 		parts = append(parts, "These results come from Interleave, which replays bugs on models. "+
-			"To see a run, start its program with “viz serve”, open Check of "+m.escape(a.Scenario.Issue)+", and select a ✕.\n")
+			"To see a run, start its program with “viz serve”, open Check of "+c.escape(s.Issue)+", and select a ✕.\n")
 	}
-	return strings.Join(parts, "\n")
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return strings.TrimSpace(part) == "" }), "\n")
 }
 
-// withoutOur rewords a verdict for a comment, because whoever posts it has not written the model.
-func withoutOur(verdict string) string {
-	if rest, ok := strings.CutPrefix(verdict, "Our model "); ok {
-		return "A model " + rest
+// formatParagraph returns a text after its label, which may be empty. It returns "" for an empty text.
+func (m ticketMarkup) formatParagraph(label, text string) string {
+	switch {
+	case text == "":
+		return ""
+	case label == "":
+		return m.escape(text) + "\n"
 	}
-	if rest, ok := strings.CutPrefix(verdict, "Our "); ok {
-		return "The model authors' " + rest
-	}
-	return verdict
+	return m.formatLabel(label) + " " + m.escape(text) + "\n"
 }
 
-// ticketLabels has the labels that differ from a page's, for a reader who has the ticket at hand.
-var ticketLabels = map[answerTopic]string{topicStated: "Limits and costs that the ticket states", topicOtherBugs: "Separate from this bug"}
+func (m ticketMarkup) formatLabel(label string) string {
+	return m.strong + m.escape(label) + ":" + m.strong
+}
+
+func (m ticketMarkup) formatStanding(s sentences.Standing) string {
+	if s.URL == "" {
+		return m.escape(s.Sentence)
+	}
+	return m.escape(s.Sentence) + " " + m.link(m.escape(s.Link), s.URL) + "."
+}
+
+// formatTable returns the first view of Check.
+func (c comment) formatTable() string {
+	s := c.Scenario
+	titles := []string{failureColumn, nameColumn(c.Grid, rollout.UnpatchedColumn), nameColumn(c.Grid, rollout.PatchColumn), closerColumn}
+	if !hasClosers(c.Grid) {
+		titles = titles[:len(titles)-1]
+	}
+	text := c.tableHead(titles)
+	for i, row := range c.Rows {
+		if row.Group.Effect == patch.Absent {
+			continue
+		}
+		if i == 0 || row.Group != c.Rows[i-1].Group {
+			heading := make([]string, len(titles))
+			heading[0] = c.strong + c.escape(row.Group.Title(s)) + c.strong
+			text += tableLine("|", heading)
+		}
+		name := nameRow(s, row)
+		if byDefault := describeDefault(row); byDefault != "" {
+			name += " (" + byDefault + ")"
+		}
+		cells := []string{
+			page.JoinNonEmpty(". ", name, describeCondition(s, row)),
+			c.describeCell(row.Unpatched()),
+			c.describeCell(row.Patched()),
+			c.describeClosing(row),
+		}
+		for n, cell := range cells {
+			cells[n] = c.escape(cell)
+		}
+		text += tableLine("|", cells[:len(titles)])
+	}
+	return text
+}
+
+func (c comment) describeCell(cell patch.Cell) string {
+	return page.JoinNonEmpty(" ", cell.Sign.Mark(), cell.Sign.String(), describeLimits(c.Scenario, cell))
+}
+
+func (c comment) describeClosing(row patch.Row) string {
+	if !row.Patched().Sign.IsFailure() {
+		return ""
+	}
+	if row.Closer == nil {
+		return noCloser
+	}
+	remark, danger := describeCloser(c.Grid, row)
+	return page.JoinNonEmpty(" ", nameColumn(c.Grid, row.Closer.Column)+".", remark, danger)
+}
+
+func (m ticketMarkup) formatFixes(title string, lines []fixLine) string {
+	if lines == nil {
+		return ""
+	}
+	text := m.formatLabel(title) + "\n"
+	for _, line := range lines {
+		text += m.bullet + page.JoinNonEmpty(" ", m.escape(line.name+". "+line.says), m.formatStanding(line.standing)) + "\n"
+	}
+	return text
+}
+
+func (c comment) describeBounds() string {
+	patched, _ := c.Scenario.Patched()
+	says := sentences.Sentence(cmp.Or(describeScope(patched), "the default settings")) + c.describeExclusions()
+	if _, brief := c.describeReportSetup(); brief != "" && c.reportSetup != patched {
+		says += " In " + c.setupName() + ", " + brief + "."
+	}
+	return says
+}
+
+// formatPoints returns what the table lacks: the words and the command for each finding that is new to the ticket,
+// the costs and other bugs, and where the bug and its fix were shown.
+func (c comment) formatPoints() (text string) {
+	build := c.mainBuild()
+	var news, known string
+	for _, line := range linesOf(c.Points) {
+		var clauses []string
+		var commands string
+		for _, p := range line.points {
+			isOmitted := p.IsFurtherCase() || p.Topic == answer.FollowUp || p.Kind() == answer.Note && p.Value("short") == ""
+			isNew := p.IsNew() && p.Group.Effect != patch.OtherBug
+			isInTable := p.Group.Mention == patch.InTicket && p.Doubt == ""
+			switch {
+			case isOmitted, isInTable:
+				continue
+			case isNew:
+				news += c.bullet + c.escape(sentences.Sentence(describePoint(p, build))) + "\n" + c.formatCommand(p)
+			default:
+				clauses = append(clauses, describePoint(p, build))
+				commands += c.formatCommand(p)
+			}
+		}
+		if clauses != nil {
+			known += c.bullet + c.formatParagraph(line.group.Title(c.Scenario), strings.Join(clauses, "; ")+".") + commands
+		}
+	}
+	if news != "" {
+		text = c.formatLabel("Not in the "+patch.Ticket(c.Scenario)) + "\n" + news + "\n"
+	}
+	if known != "" {
+		text += c.formatLabel("Evidence") + "\n" + known
+	}
+	return text
+}
+
+// formatCommand returns the command that replays a point which the ticket lacks, unless the comment has a link.
+func (c comment) formatCommand(p patch.Point) string {
+	isUnknown := p.IsNew() || p.IsImplied && p.IsAboutFailure()
+	if c.url != "" || !isUnknown || !p.HasRun() {
+		return ""
+	}
+	return "  " + c.code + `viz step "` + p.Run.String() + `"` + c.code + "\n"
+}
 
 // describeMethod returns the sentences on what was run.
-func (a reportAnswer) describeMethod(build string) string {
+func (a reportAnswer) describeMethod() string {
+	build := a.mainBuild()
 	if build == "" {
-		return "All of this comes from an executable model. " + a.Caveat
+		return "All of this comes from an executable model. " + a.caveat()
 	}
-	ran := strings.TrimSuffix(". Real: "+a.ran, ". Real: ")
-	return "Unless marked, each result is from an executable model and a run on " + build + ran + ". " + a.Caveat
+	says := "The table comes from an executable model. Unless marked, each other result is also from a run on " + build + ". "
+	if parts, _, _ := strings.Cut(compared.Parse(a.Scenario.Compared).NoteText("Real")+" ", ". "); parts != " " {
+		says += "Real: " + strings.TrimSpace(parts) + ". "
+	}
+	return says + a.caveat()
 }
 
-func (m ticketMarkup) formatLabel(label string) string { return m.strong + label + ":" + m.strong }
-
-// mainBuild returns the build of the first point that was shown on a real build, or "".
-func (a reportAnswer) mainBuild() string {
-	for _, p := range a.points() {
-		if p.isReal() {
-			return p.Real.Build
+// mainBuild returns the build that has shown the most points, or "".
+func (a reportAnswer) mainBuild() (build string) {
+	count := map[string]int{}
+	for _, p := range a.Points {
+		if !p.IsReal() {
+			continue
+		}
+		count[p.Real.Build]++
+		if count[p.Real.Build] > count[build] {
+			build = p.Real.Build
 		}
 	}
-	return ""
+	return build
 }
 
-// ticketLine returns the topic of the point's line in a ticket, where a note on a fix counts as fixed.
-func (p answerPoint) ticketLine() answerTopic {
-	if p.isAboutFix() {
-		return p.Topic
-	}
-	return p.line()
-}
-
-// ticketClause returns the words of a point, and its evidence unless that is a run on the main build.
-func (p answerPoint) ticketClause(mainBuild string) string {
-	says := cmp.Or(p.Short, p.Says)
+// describePoint returns the words of a point, and its evidence unless that is a run on the main build.
+func describePoint(p patch.Point, mainBuild string) string {
 	switch {
 	case p.Doubt != "":
-		return says + " (not confirmed)"
+		return p.Short() + " (not confirmed)"
 	case p.Real.Build == mainBuild:
-		return says
-	case p.isReal():
-		return says + " (on " + p.Real.Build + ")"
+		return p.Short()
+	case p.IsReal():
+		return p.Short() + " (on " + p.Real.Build + ")"
 	}
-	return says + " (model only)"
+	return p.Short() + " (model only)"
 }

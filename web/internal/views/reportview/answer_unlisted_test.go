@@ -8,6 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/report/fix"
+	"interleave/engine/verdict/patch"
 )
 
 const saysNothingKnown = "nothing that we know of"
@@ -19,7 +20,7 @@ func hasPlaceholder(a reportAnswer) bool {
 // failuresWithTwoElections returns the points whose runs violate the ticket's property with the patch.
 func failuresWithTwoElections(a reportAnswer) []answerPoint {
 	return slices.DeleteFunc(a.points(), func(p answerPoint) bool {
-		return !p.hasRun() || p.Run.Setup != withPatch(p.Run.Setup) || !violates(p.Run.Setup, p.Run.Schedule, "once")
+		return !p.hasRun() || p.Run.Setup != patch.With(p.Run.Setup) || !violates(p.Run.Setup, p.Run.Schedule, "once")
 	})
 }
 

@@ -80,8 +80,10 @@ func (v checkView) neededSetups() (all []engine.Setup) {
 	for _, row := range v.Table.Sets {
 		all = append(all, row.Setups...)
 	}
-	for _, search := range v.Table.Grid.Searches() {
-		all = append(all, search.Setup)
+	if !v.Setup.Scenario().VerdictsAreCurrent { // otherwise package patch skims them
+		for _, search := range v.Table.Grid.Searches() {
+			all = append(all, search.Setup)
+		}
 	}
 	all = append(all, v.Table.CandidateSetups()...)
 	if own, ok := v.Table.RowOf(v.Setup); ok {

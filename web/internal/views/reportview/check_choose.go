@@ -9,6 +9,7 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/report/checktable"
 	"interleave/engine/sentences"
+	"interleave/engine/verdict/patch"
 	"interleave/web/internal/settingspanel"
 )
 
@@ -45,11 +46,11 @@ func chooseSetup(from engine.Setup, table *checktable.Table, form url.Values) (e
 	case i < 0 || i >= len(rows):
 		return from, errors.New("there are no such versions")
 	case i == len(table.Sets)-1: // the last set is "all nodes", including those that the settings add
-		return withPatch(base), nil
+		return patch.With(base), nil
 	case rows[i].IsPatched == nil:
 		return base.With(compare.Versions(rows[i].Setups[0], base)...)
 	default:
-		if setup, ok := rows[i].In(withoutPatch(base)); ok {
+		if setup, ok := rows[i].In(patch.Without(base)); ok {
 			return setup, nil
 		}
 		return from, errors.New("these versions cannot have these settings")

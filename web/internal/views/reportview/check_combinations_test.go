@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/verdict/patch"
 	"interleave/scenarios/hdds16832"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/testdata/clustertest"
@@ -50,7 +51,7 @@ func TestEveryAdviceNamesTheCombinationsSearched(t *testing.T) {
 	}{
 		{
 			name:  "all nodes are needed",
-			works: func(setup engine.Setup) bool { return setup == withPatch(setup) },
+			works: func(setup engine.Setup) bool { return setup == patch.With(setup) },
 			want:  "In those, the bug remains until all nodes have the patch.",
 		},
 		{
@@ -66,7 +67,7 @@ func TestEveryAdviceNamesTheCombinationsSearched(t *testing.T) {
 			build := declared.Build
 			declared.Build = func(setup engine.Setup) engine.Machine {
 				if setup.Is("c2", "patched") && !c.works(setup) {
-					setup = withoutPatch(setup)
+					setup = patch.Without(setup)
 				}
 				return build(setup)
 			}

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/report/fix"
+	"interleave/engine/verdict/patch"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/testdata/clustertest"
 )
@@ -17,8 +18,8 @@ func modelThatFailsUnderLoad(edit func(*engine.Scenario)) *engine.Scenario {
 	declared.Settings = []engine.Switch{kit.OnOff("load", "load", "the replicas are busy")}
 	build := declared.Build
 	declared.Build = func(setup engine.Setup) engine.Machine {
-		if setup.Is("c2", "patched") && setup.Is("load", "on") && setup != withPatch(setup) {
-			setup = withoutPatch(setup)
+		if setup.Is("c2", "patched") && setup.Is("load", "on") && setup != patch.With(setup) {
+			setup = patch.Without(setup)
 		}
 		return build(setup)
 	}

@@ -1,64 +1,51 @@
 package reportview
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
+	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/explore/rollout"
 	"interleave/engine/sentences"
-	"interleave/engine/verdict/grid"
-	"interleave/web/internal/page"
-	"interleave/web/internal/places"
-	"interleave/web/internal/setupwords"
+	"interleave/engine/verdict/patch"
 )
 
-// gridView is the grid in the words of the page. Without rows, the page has no grid.
+// gridView has the cells of both tables of failures: the first view with the patch alone, and the grid of all fixes.
 type gridView struct {
+	patch.Grid
 	columns []gridColumn
 	rows    []gridRow
-	notes   []gridNote
-	advice  string // a sentence on the best follow-up, or ""
+	notes   []string // under the grid; the number of a note is its index plus one
 }
 
-const (
-	gridQuestion   = "Which fix closes which failure in the model?"
-	followUpsTitle = "Follow-ups, which include the patch"
-	othersTitle    = "Instead of the patch"
-	rejectedRemark = "rejected in the ticket"
-)
-
 type gridColumn struct {
-	title     string
-	remark    string // stands under the title
-	meaning   string // what the version changes
-	href      string // plays the report's run with these versions; may be empty
-	family    string // the heading above several columns; "" for the first two
-	rejection string // why the ticket rejects the fix, or ""
-	isViable  bool
-	notes     []int
+	name    string
+	remark  string // stands under the name
+	meaning string // what the version changes
+	href    string // plays the report's run with these versions; may be empty
+	family  string // the heading above several columns; "" for the first two
 }
 
 type gridRow struct {
+	patch.Row
 	name    string
 	href    string // plays the run with which the Report shows the failure; may be empty
 	heading string // of the group that begins with this row, or ""
-	isNew   bool
 	cells   []gridCell
 	notes   []int
 }
 
 type gridCell struct {
-	grid.Cell
+	patch.Cell
 	id       string // of the list of its searches
 	row      string
-	column   gridColumn
+	column   string
 	href     string // of the counterexample; "" unless the cell fails
 	searches []listedSearch
-	reliesOn []string // sentences on guarantees of the real system without which the cell would fail
+	notes    []int
 }
 
 // A listedSearch is a line in the list behind a cell that does not fail.
@@ -67,130 +54,98 @@ type listedSearch struct {
 	results                []string // one for each property
 }
 
-type gridNote struct {
-	number     int
-	says, href string
-}
-
 // newGridView words the grid of the page.
-func (v checkView) newGridView() (view gridView) {
-	if !v.Grid.IsWorthShowing() {
-		return view
-	}
-	for i := range v.Grid.Columns {
+func (v checkView) newGridView() gridView {
+	g := v.Answer.Grid
+	view := gridView{Grid: g}
+	for i := range g.Columns {
 		view.columns = append(view.columns, v.newGridColumn(i))
 	}
-	for i, row := range v.Grid.Rows {
-		r := gridRow{name: v.capitalize(row.Name), isNew: row.IsNew && v.hasTicket(), notes: row.Notes}
-		r.href = v.pointURL(row)
-		if i == 0 || row.Group != v.Grid.Rows[i-1].Group {
-			r.heading = v.groupTitle(row.Group)
+	for i, row := range g.Rows {
+		r := gridRow{Row: row, name: nameRow(g.Scenario, row), href: v.pointURL(row), notes: view.number(row.Notes)}
+		if i == 0 || row.Group != g.Rows[i-1].Group {
+			r.heading = row.Group.Title(g.Scenario)
 		}
 		for n, cell := range row.Cells {
-			c := gridCell{Cell: cell, id: fmt.Sprintf("cell-%d-%d", i+1, n+1), row: r.name, column: view.columns[n]}
+			c := gridCell{Cell: cell, id: fmt.Sprintf("cell-%d-%d", i+1, n+1), row: r.name, column: view.columns[n].name}
+			c.notes = view.number(append(cellRemarks(g.Scenario, row, cell), cell.Notes...))
 			c.href = v.counterexampleURL(cell)
 			if c.href == "" {
 				c.searches = v.listSearches(cell)
-				c.reliesOn = v.describeAssumptions(row, v.Grid.Columns[n])
 			}
 			r.cells = append(r.cells, c)
 		}
 		view.rows = append(view.rows, r)
 	}
-	for i, note := range v.Grid.Notes {
-		n := gridNote{number: i + 1, says: sentences.Sentence(note.Says)}
-		if at, ok := v.Places.Preset(v.Setup.Scenario(), note.Preset); ok {
-			n.href = v.Places.Href(at) + places.WatchFragment
-		}
-		view.notes = append(view.notes, n)
-	}
-	if best, closed := v.Grid.BestFollowUp(); closed > 0 {
-		left := v.Grid.Count(rollout.PatchColumn, func(c grid.Cell) bool { return c.Sign.IsFailure() })
-		view.advice = fmt.Sprintf("The patch has %d of these failures. The follow-up “%s” closes %d, and adds none.",
-			left, view.columns[best].title, closed)
-	}
 	return view
 }
 
+// cellRemarks returns the sentences that the searches add to the sign of a cell.
+func cellRemarks(s *engine.Scenario, row patch.Row, cell patch.Cell) []string {
+	if cell.FailsBeyondPatch && row.Patched().Sign.IsFailure() { // otherwise the two signs show it
+		return []string{"It fails in settings in which the patch alone passes."}
+	}
+	if limits := describeLimits(s, cell); limits != "" {
+		return []string{sentences.Sentence("it passes " + limits)}
+	}
+	return nil
+}
+
+// number returns the numbers of some notes, and adds those that are new. Equal texts share a number.
+func (g *gridView) number(notes []string) (numbers []int) {
+	for _, note := range notes {
+		if !slices.Contains(g.notes, note) {
+			g.notes = append(g.notes, note)
+		}
+		numbers = append(numbers, slices.Index(g.notes, note)+1)
+	}
+	return numbers
+}
+
 // pointURL returns the URL that plays the run of a row's first point, or "" if it has none.
-func (v checkView) pointURL(row grid.Row) string {
-	for _, p := range v.Answer.points() {
-		if row.Points != nil && p.Says == row.Points[0] && p.hasRun() && p.Doubt == "" {
-			return v.Places.Href(p.Run) + places.WatchFragment
+func (v checkView) pointURL(row patch.Row) string {
+	for _, p := range v.Answer.Points {
+		if p.Equal(row.Statement()) && p.HasRun() && p.Doubt == "" {
+			return v.playURL(p.Run)
 		}
 	}
 	return ""
 }
 
-func (v checkView) hasTicket() bool { return v.Setup.Scenario().URL != "" }
-
-func (v checkView) capitalize(text string) string {
-	return sentences.Capitalize(sentences.Spell(v.Setup.Scenario(), text))
-}
-
-func (v checkView) groupTitle(group rollout.Group) string {
-	switch group {
-	case rollout.OutsideScope:
-		return "Outside the patch’s scope"
-	case rollout.SideEffects:
-		return "Side effects"
-	}
-	return nameBug(v.Setup.Scenario())
-}
-
 func (v checkView) newGridColumn(index int) gridColumn {
-	column := v.Grid.Columns[index]
-	setup, _ := column.In(v.Table.Sets[0].Setups[0])
-	version := firstVersion(setup)
-	c := gridColumn{title: sentences.Capitalize(column.Title), meaning: sentences.Capitalize(version.Note), notes: v.Grid.ColumnNotes[index]}
+	g := v.Answer.Grid
+	column := g.Columns[index]
+	c := gridColumn{name: nameColumn(g, index)}
 	if run, ok := v.TicketRuns.of(column.Row); ok {
-		c.href = v.Places.Href(run.at) + places.WatchFragment
+		c.href = v.playURL(run.at)
 	}
-	switch {
-	case index == rollout.UnpatchedColumn:
-		c.title = "Unpatched"
-		c.remark = versionRemark(column.Title)
-	case index == rollout.PatchColumn:
-		c.title = "The patch"
-		c.remark = versionRemark(column.Title)
-	case column.IsFollowUp:
+	if column.IsFollowUp() {
 		c.family = followUpsTitle
-		c.remark = column.Subtitle
-		if column.Title != version.Title { // it changes more than the version
-			c.meaning = ""
-		}
-	default:
-		c.family = othersTitle
+		c.meaning = sentences.Capitalize(column.FollowUp.Brief())
+		return c
 	}
-	c.rejection = setup.Rejected()
-	c.isViable = c.rejection == "" && v.Grid.IsViable(index)
-	if c.rejection != "" {
-		c.remark = rejectedRemark
+	if index > rollout.PatchColumn {
+		c.family = "Other changes"
+	}
+	if column.Setup.Rejected() != "" {
+		c.remark = "rejected"
 	}
 	return c
 }
 
-// versionRemark returns the title of the unpatched or the patched version, unless it only repeats that of its column.
-func versionRemark(title string) string {
-	if slices.Contains([]string{setupwords.Unpatched, setupwords.Patched, "patch", "the patch"}, strings.ToLower(title)) {
-		return ""
-	}
-	return title
-}
-
 // counterexampleURL returns the URL that shows why a cell fails, or "" if it does not.
-func (v checkView) counterexampleURL(cell grid.Cell) string {
+func (v checkView) counterexampleURL(cell patch.Cell) string {
 	if !cell.Sign.IsFailure() {
 		return ""
 	}
 	if len(cell.Run.Schedule) == 0 { // there is nothing to play
 		return v.checkURL(cell.Run.Setup) + "#answer"
 	}
-	return v.watchURL(cell.Run.Setup, cell.Run.Schedule)
+	return v.playURL(cell.Run)
 }
 
 // listSearches returns a line for each setup of a cell.
-func (v checkView) listSearches(cell grid.Cell) (all []listedSearch) {
+func (v checkView) listSearches(cell patch.Cell) (all []listedSearch) {
 	for _, s := range cell.Searches {
 		href := v.checkURL(s.Setup) + "#answer"
 		i := slices.IndexFunc(all, func(known listedSearch) bool { return known.href == href })
@@ -198,35 +153,27 @@ func (v checkView) listSearches(cell grid.Cell) (all []listedSearch) {
 			i = len(all)
 			all = append(all, listedSearch{settings: caseName(s.Setup), href: href, bounds: describeSize(s)})
 		}
-		if s.Answer.Title != "" {
-			all[i].results = append(all[i].results, s.Verdict.Sign+" “"+s.Answer.Title+"”: "+s.Verdict.Label)
+		if s.HasResult {
+			all[i].results = append(all[i].results, s.Verdict.Sign+" “"+patch.Of(s.Setup.Scenario()).Title(s)+"”: "+s.Verdict.Label)
 		}
 	}
 	return all
 }
 
-// describeAssumptions returns a sentence for each guarantee of the real system that keeps a column from the failure of a row.
-func (v checkView) describeAssumptions(row grid.Row, column rollout.Column) (all []string) {
-	for i, assumption := range v.Table.Assumptions {
-		setup, isAllowed := column.In(v.Table.Sets[0].Setups[i])
-		isRowsFailure := func(a explore.Answer) bool { return a.Failed() && row.HasProperty(a.Name) }
-		if assumption != "" && isAllowed && slices.ContainsFunc(v.Search(setup).Result.Answers, isRowsFailure) {
-			all = append(all, "This holds only as long as "+assumption+".")
-		}
-	}
-	return all
-}
-
-// describeSize returns a sentence on what a search covers.
-func describeSize(s grid.Search) string {
+// describeSize returns sentences on what a search covers.
+func describeSize(s patch.Search) string {
 	if !s.HasResult {
 		return "There is no result yet."
 	}
-	bounds := ""
-	if describe := s.Setup.Scenario().Bounds; describe != nil {
-		bounds = describe(s.Setup)
+	sc := s.Setup.Scenario()
+	says := explore.States(s.States)
+	if sc.Bounds != nil {
+		says += ": " + sc.Bounds(s.Setup)
 	}
-	return sentences.Sentence(page.JoinNonEmpty(": ", explore.States(s.States), bounds))
+	if sc.Scope != nil {
+		says += ". Scope: " + sc.Scope(s.Setup)
+	}
+	return sentences.Sentence(says)
 }
 
 // A columnFamily is a heading above neighbouring columns.
@@ -245,54 +192,17 @@ func (g gridView) families() (all []columnFamily) {
 	return all
 }
 
-// isWide reports whether a tablet is too narrow for the table.
-func (g gridView) isWide() bool { return len(g.columns) > 7 }
+// hasOtherFixes reports whether the grid says more than the first view.
+func (g gridView) hasOtherFixes() bool { return len(g.columns) > rollout.PatchColumn+1 }
 
-func (g gridView) hasSign(sign grid.Sign) bool {
-	return slices.ContainsFunc(g.rows, func(r gridRow) bool {
-		return slices.ContainsFunc(r.cells, func(c gridCell) bool { return c.Sign == sign })
-	})
-}
-
-// explainWorse returns a sentence on the sign "worse", or "" if no cell has it.
-func (g gridView) explainWorse() string {
-	if !g.hasSign(grid.Worse) {
-		return ""
+func signClass(sign patch.Sign) string {
+	switch {
+	case sign.IsFailure():
+		return "x"
+	case sign == patch.Passes:
+		return "o"
 	}
-	says := "“Worse”: it fails in settings in which the unpatched code passes"
-	if slices.ContainsFunc(g.columns, func(c gridColumn) bool { return c.family == followUpsTitle }) {
-		says += " (for a follow-up: the patch alone)"
-	}
-	return says + "."
-}
-
-// explainRejections returns a sentence on each fix that the ticket rejects.
-func (g gridView) explainRejections() (all []string) {
-	for _, c := range g.columns {
-		if c.rejection != "" {
-			all = append(all, sentences.Sentence("“"+c.title+"” is rejected: "+c.rejection))
-		}
-	}
-	return all
-}
-
-// notesOf returns the notes on a row and on its cells.
-func (g gridView) notesOf(row gridRow) []gridNote {
-	return slices.DeleteFunc(slices.Clone(g.notes), func(n gridNote) bool {
-		isOnCell := slices.ContainsFunc(row.cells, func(c gridCell) bool { return slices.Contains(c.Notes, n.number) })
-		return !isOnCell && !slices.Contains(row.notes, n.number)
-	})
-}
-
-func (g gridView) isAboutColumn(note gridNote) bool {
-	return slices.ContainsFunc(g.columns, func(c gridColumn) bool { return slices.Contains(c.notes, note.number) })
-}
-
-// isFilled reports whether a cell stands out. A fix that is rejected or falls short must not look like a recommendation.
-func (c gridCell) isFilled() bool { return c.Sign == grid.Worse || c.Closes && c.column.isViable }
-
-func signClass(sign grid.Sign) string {
-	return cmp.Or(map[grid.Sign]string{grid.Worse: "x", grid.Fails: "x", grid.Passes: "o"}[sign], "q")
+	return "q"
 }
 
 func joinNumbers(numbers []int) string {
@@ -301,47 +211,4 @@ func joinNumbers(numbers []int) string {
 		all = append(all, strconv.Itoa(n))
 	}
 	return strings.Join(all, ",")
-}
-
-// A signList has the cells of one row with one sign, as a narrow window lists them.
-type signList struct {
-	sign          grid.Sign
-	shown, folded []gridCell
-}
-
-// bySign sorts the cells of a row. It folds the other fixes that just fail, unless they have a note or are rejected.
-func (r gridRow) bySign() (all []signList) {
-	for _, sign := range []grid.Sign{grid.Passes, grid.Worse, grid.Fails, grid.Unfinished} {
-		list := signList{sign: sign}
-		for _, c := range r.cells {
-			if c.Sign != sign {
-				continue
-			}
-			isPlain := c.column.family != "" && c.column.rejection == "" && len(c.Notes)+len(c.column.notes) == 0
-			if sign == grid.Fails && isPlain {
-				list.folded = append(list.folded, c)
-			} else {
-				list.shown = append(list.shown, c)
-			}
-		}
-		if len(list.folded) == 1 || list.shown == nil { // the fold would save nothing, or hide everything
-			list.shown = append(list.shown, list.folded...)
-			list.folded = nil
-		}
-		if list.shown != nil {
-			all = append(all, list)
-		}
-	}
-	return all
-}
-
-// listedRemark returns the words after a column's title where no heading says which columns include the patch.
-func (c gridColumn) listedRemark() string {
-	if c.family == followUpsTitle {
-		return page.JoinNonEmpty(": ", "follow-up", c.remark)
-	}
-	if c.family == "" {
-		return ""
-	}
-	return cmp.Or(c.remark, sentences.Uncapitalize(othersTitle))
 }

@@ -12,6 +12,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/report/fix"
 	"interleave/engine/verdict/grid"
+	"interleave/engine/verdict/patch"
 	"interleave/scenarios/testdata/clustertest"
 )
 
@@ -128,7 +129,7 @@ func TestFoldsStartOnThePatchWithFailingCasesFirst(t *testing.T) {
 	}
 	var fails []bool
 	for _, setup := range v.sortedCases() {
-		if setup != withPatch(setup) {
+		if setup != patch.With(setup) {
 			t.Errorf("the case %s is listed, want only patched ones", setup.Words())
 		}
 		failed, _ := fix.CountFailures(v.Search(setup).Result)

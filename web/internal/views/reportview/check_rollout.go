@@ -1,93 +1,81 @@
 package reportview
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
-	"interleave/engine"
 	"interleave/engine/explore/rollout"
+	"interleave/engine/report/checktable"
 	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
-	"interleave/web/internal/places"
+	"interleave/engine/verdict/patch"
+	"interleave/web/internal/page"
 )
-
-// upgradeAdvice says whether a fix can go to one node at a time, and which nodes need it.
-type upgradeAdvice struct {
-	says      string // empty while the searches do not tell
-	href      string // of the run that shows a failure with mixed versions
-	isWarning bool
-	remark    string // the author's sentences
-}
-
-// String returns the advice with the author's remark, or "" while the searches do not tell.
-func (a upgradeAdvice) String() string {
-	if a.says == "" {
-		return ""
-	}
-	return strings.TrimSpace(a.says + " " + a.remark)
-}
-
-// toReservations returns the advice as one reservation with an ID, or nil if there is nothing to say.
-func (a upgradeAdvice) toReservations(id string) []reservation {
-	if a.says+a.remark == "" {
-		return nil
-	}
-	clause := reservationClause{says: a.says, href: a.href, remark: a.remark}
-	return []reservation{{label: upgradeLabel, id: id, isUrgent: a.isWarning, clauses: []reservationClause{clause}}}
-}
 
 const (
 	upgradeLabel     = "Rolling upgrade"
 	noRollingUpgrade = "Do not upgrade one node at a time"
 )
 
-// patchAdvice returns the advice on the patch.
-func (v checkView) patchAdvice() upgradeAdvice {
-	advice := upgradeAdvice{says: noRollingUpgrade + ": mixed versions add a failure.", isWarning: true}
-	if v.hasMixedRegression() { // such a regression has its own words and link
-		advice.remark = v.mixedRemark()
-		return advice
+// String returns the text of a remark without its link, or "" if it only has the words that would follow.
+func (r remark) String() string {
+	if r.says == "" {
+		return ""
 	}
-	advice = v.advise(v.Table.Patch(), "the patch")
-	advice.remark = v.Table.Remark
+	return page.JoinNonEmpty(" ", r.says, r.more)
+}
+
+// patchAdvice says whether the patch can go to one node at a time, and which nodes need it. It is followed by the
+// author's remark.
+func (v checkView) patchAdvice() (advice remark) {
+	advice.more = v.Table.Remark
+	for _, row := range v.Answer.RowsWith(patch.Regression) {
+		if row.Nodes != nil {
+			advice.says = noRollingUpgrade + ": " + sentences.Spell(v.Setup.Scenario(), row.Name) + "."
+			advice.href = v.counterexampleURL(row.Patched())
+			advice.isWarning = true
+			advice.more = page.JoinNonEmpty(" ", advice.more, describeSharers(v.Answer.Grid, row))
+			return advice
+		}
+	}
+	v.containFailure(func() { advice.says = v.describeNeededNodes(v.Table.Patch(), "the patch") })
 	return advice
 }
 
-// mixedRemark returns the author's remark on upgrades, and names the other fixes with which a partial upgrade adds the
-// same failure. Without that, they would look safer than the patch.
-func (v checkView) mixedRemark() string {
-	i := slices.IndexFunc(v.Answer.points(), answerPoint.isMixedRegression)
-	sharers := v.Answer.points()[i].sharedBy
-	says := ""
-	switch {
-	case len(sharers) == 1:
-		says = "The fix " + fix.QuoteProperties(sharers) + " shares this problem."
-	case len(sharers) > 1 && len(sharers) == len(v.Table.Grid.Columns[rollout.PatchColumn+1:]):
-		says = "The other fixes share this problem."
-	case len(sharers) > 1:
-		says = "The fixes " + fix.QuoteProperties(sharers) + " share this problem."
+// describeSharers names the other fixes with which a partial upgrade has the regression of a row too, or returns "".
+// Without that, they would look safer than the patch.
+func describeSharers(g patch.Grid, row patch.Row) string {
+	others := g.Columns[rollout.PatchColumn+1:]
+	var sharers []string
+	for i, column := range others {
+		if row.Cells[rollout.PatchColumn+1+i].Sign.IsRegression() {
+			sharers = append(sharers, column.Title)
+		}
 	}
-	return strings.TrimSpace(v.Table.Remark + " " + says)
+	switch len(sharers) {
+	case 0:
+		return ""
+	case 1:
+		return "The fix " + fix.QuoteProperties(sharers) + " shares this problem."
+	case len(others):
+		return "The other fixes share this problem."
+	}
+	return "The fixes " + fix.QuoteProperties(sharers) + " share this problem."
 }
 
-// hasMixedRegression reports whether a point of the report shows a failure that comes with a partial upgrade.
-func (v checkView) hasMixedRegression() bool {
-	return slices.ContainsFunc(v.Answer.points(), answerPoint.isMixedRegression)
-}
-
-// advise returns what the table shows about an upgrade. name is what its sentences call the fix.
-func (v checkView) advise(u rollout.Upgrade, name string) (advice upgradeAdvice) {
+// candidateAdvice is like patchAdvice, for another fix.
+func (v checkView) candidateAdvice(u rollout.Upgrade) (advice remark) {
 	v.containFailure(func() {
 		if f, ok := v.Table.MixedFailure(u, v.searchResultOf); ok {
-			advice = upgradeAdvice{says: noRollingUpgrade + ": only with mixed versions, " + v.describeFinding(f) + ".", isWarning: true}
+			advice = remark{says: noRollingUpgrade + ": only with mixed versions, " + v.describeFinding(f) + ".", isWarning: true}
 			advice.href = v.resultOfFinding(f).Href
 		} else if end, ok := v.Table.Divergence(u); ok {
-			advice = upgradeAdvice{says: noRollingUpgrade + ": with mixed versions, replicas that would agree can diverge.", isWarning: true}
-			end.Preset = engine.ReportPresetName // it has the events of that run, and so gets its title
-			advice.href = v.Places.Href(end) + places.WatchFragment
+			advice = remark{says: noRollingUpgrade + ": with mixed versions, replicas that would agree can diverge.", isWarning: true}
+			advice.href = v.playURL(end)
 		} else {
-			advice.says = v.describeNeededNodes(u, name)
+			advice.says = v.describeNeededNodes(u, "this fix")
 		}
 	})
 	return advice
@@ -136,7 +124,8 @@ func countCombinations(u rollout.Upgrade) string {
 
 // isEnough reports whether the page knows of no failure, in any settings, once some nodes have a fix.
 func (v checkView) isEnough(u rollout.Upgrade, nodes []string) bool {
-	if u.Complete().Has(PatchedSetup(v.Setup.Scenario())) && v.failsInOtherSettings() {
+	failsElsewhere := func(r patch.Row) bool { return r.Patched().Sign.IsFailure() && r.Group.Effect != patch.OtherBug }
+	if u.Complete().Has(PatchedSetup(v.Setup.Scenario())) && v.Answer.HasPatch() && slices.ContainsFunc(v.Answer.Rows, failsElsewhere) {
 		return false
 	}
 	others := v.declaredSetups()
@@ -146,21 +135,28 @@ func (v checkView) isEnough(u rollout.Upgrade, nodes []string) bool {
 	return v.Table.IsEnough(u, nodes, others, v.searchResultOf)
 }
 
-// candidateVerdicts returns what the report says that another fix removes, and whether the evidence agrees.
-func (v checkView) candidateVerdicts(candidate rollout.Upgrade) (all []reservation) {
-	for _, p := range v.Answer.points() {
-		if p.Topic != topicOtherFixes || p.setup == (engine.Setup{}) || !candidate.Complete().Has(p.setup) {
-			continue
+func (v checkView) defaultBounds() string {
+	return cmp.Or(describeScope(v.Table.Patched().Setups[0]), "the default settings")
+}
+
+// describeBounds returns sentences on what the searches of the table of nodes cover.
+func (v checkView) describeBounds() string {
+	says := sentences.Sentence(v.defaultBounds())
+	var cases []string
+	v.containFailure(func() {
+		shared := v.Table.Shared(v.searchResultOf)
+		for i, words := range v.Table.Cases {
+			isShared := slices.ContainsFunc(shared, func(f checktable.Finding) bool { return f.Settings == words })
+			if i > 0 && !isShared && v.Table.Assumptions[i] == "" {
+				cases = append(cases, words)
+			}
 		}
-		verdict := reservation{label: "Confirmed"}
-		clause := reservationClause{says: p.sentence()}
-		if p.Doubt != "" {
-			verdict = reservation{label: "Not confirmed", isUrgent: p.Doubt != notChecked}
-			clause.says += " " + sentences.Sentence("but "+p.Doubt)
-		} else if p.hasRun() {
-			clause.href = v.Places.Href(p.Run) + places.WatchFragment
-		}
-		all = addReservation(all, verdict, clause)
+	})
+	if len(cases) > 0 {
+		says += " Each row was also searched with " + strings.Join(cases, ", and with ") + "."
 	}
-	return all
+	if _, brief := v.Answer.describeReportSetup(); brief != "" && v.Answer.reportSetup != v.Table.Patched().Setups[0] {
+		says += " In " + v.Answer.setupName() + ", " + brief + "."
+	}
+	return says + v.Answer.describeExclusions()
 }

@@ -1,11 +1,9 @@
 // Package reportview has the two pages that say what a report has found, and the answer that they share.
 //
 // [AboutHandler] serves the Report page (about*): what goes wrong, when, and what the patch does.
-// [CheckHandler] serves the Check page (check*): which fix closes which failure, which nodes need the patch,
+// [CheckHandler] serves the Check page (check*): what the patch fixes, adds and leaves, which nodes need it,
 // and whether one setup fails.
 //
-// [Answers] makes the lines of the Report about the patch (answer*): the gaps of the patch,
-// where the bug was reproduced, what the patch fixes, and what else remains with it.
-// A scenario gives the words in answer.txt. The evidence comes from replays, from results of
-// searches and from compared.txt, and a point that they do not support says so.
+// Package patch judges the patch and weighs the evidence. [Answers] gives it the server's searches (answer*), and
+// both pages and their comments only word its result.
 package reportview

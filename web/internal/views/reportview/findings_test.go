@@ -5,8 +5,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
-	"interleave/engine/report/findings"
 )
 
 // TestExportedFindingsAgreeWithCheck guards the findings that exports take from answer.txt without a search: Check

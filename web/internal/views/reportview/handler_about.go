@@ -17,7 +17,8 @@ type AboutHandler struct {
 	Snapshot func(*engine.Scenario) *searches.Snapshot // is called once for each page
 	Answers  *Answers
 
-	pictures searches.ReportCache[failurePicture]
+	severities searches.ReportCache[severity]
+	pictures   searches.ReportCache[failurePicture]
 }
 
 // AboutPage returns the handler of the page. It shows the claims with their results so far.
@@ -29,7 +30,9 @@ func (h *AboutHandler) AboutPage() http.HandlerFunc {
 			Places: h.Places, Scenario: sc, Answer: h.Answers.of(sc, h.Snapshot(sc)), Rows: rows, More: more,
 			failure: h.pictures.Get(sc, func(sc *engine.Scenario) failurePicture { return drawFailure(h.Places, h.Failures, sc) }),
 		}
-		v.Share = v.Answer.share(h.Env, r, sc, h.About(sc))
+		v.severity = plainSeverity(sc)
+		h.Failures.Contain(sc, func() { v.severity = h.severities.Get(sc, newSeverity) })
+		v.Share = v.Answer.share(h.Env, r, h.About(sc), "")
 		v.Here = h.PrintedURL(r, h.About(sc))
 		return v
 	}

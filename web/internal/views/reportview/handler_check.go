@@ -11,9 +11,9 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/explore"
 	"interleave/engine/report/checktable"
 	"interleave/engine/sentences"
+	"interleave/engine/verdict/patch"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
 	"interleave/web/internal/replays"
@@ -51,14 +51,10 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 	sc := setup.Scenario()
 	snap := h.Snapshot(sc)
 	report := h.Answers.of(sc, snap)
-	table := snap.Table()
-	judged := snap.JudgePatch(func(u engine.Setup) (explore.Result, bool) {
-		status := snap.Watch(u)
-		return status.Result, status.HasResult
-	})
+	table := patch.Of(sc).Table
 	v := checkView{
 		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "pages.css"),
-		Places: h.Places, Addressed: setup, Setup: setup, Search: snap.Search, Judgement: judged, Answer: report,
+		Places: h.Places, Addressed: setup, Setup: setup, Search: snap.Search, Answer: report,
 		Table: table, Simulation: snap.WatchSimulation(setup),
 		FaultToggles: h.Replays.FaultToggles,
 		OnPanic:      h.Failures.Record,
@@ -77,16 +73,14 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 	v.MayStall = sync.OnceValue(func() bool { return h.mayStall(r.Context(), v.Setup) })
 	v.containFailure(func() { v.TicketRuns = h.ticketRuns(r.Context(), sc, table) })
 	v.Back = page.ReturnFrom(r.Context())
-	v.containFailure(func() {
-		v.Grid = snap.Grid().Judge(v.searchResultOf)
-		v.Summary = snap.Grid().Summarize(v.searchResultOf)
-		v.gridView = v.newGridView()
-	})
-	if v.hasTable() {
-		report.onCheck = &checkFindings{headline: v.patchAnswer().Says, grid: v.gridView}
-		v.containFailure(func() { report.onCheck.upgradeAdvice = v.patchAdvice().String() })
+	advice := ""
+	if report.HasPatch() {
+		v.containFailure(func() {
+			v.gridView = v.newGridView()
+			advice = v.patchAdvice().String()
+		})
 	}
-	v.Share = report.share(h.Env, r, sc, h.Check(setup))
+	v.Share = report.share(h.Env, r, h.Check(setup), advice)
 	v.Here = h.PrintedURL(r, h.Check(setup))
 	return v
 }
@@ -153,7 +147,7 @@ func (h *CheckHandler) HandleSearchForm(w http.ResponseWriter, r *http.Request) 
 	taken := true
 	switch r.PostForm.Get("do") {
 	case "choose":
-		if a.Setup, err = chooseSetup(a.Setup, h.Snapshot(a.Scenario).Table(), r.PostForm); err != nil {
+		if a.Setup, err = chooseSetup(a.Setup, patch.Of(a.Scenario).Table, r.PostForm); err != nil {
 			h.RenderProblem(w, r, http.StatusBadRequest, "These settings do not fit together", sentences.Sentence(err.Error()),
 				page.NavLink{Label: "Back to the check page", Href: back.Carry(h.Check(a.Scenario.Default())) + "#settings"})
 			return
@@ -173,7 +167,7 @@ func (h *CheckHandler) HandleSearchForm(w http.ResponseWriter, r *http.Request) 
 			h.Pool.Cancel(searches.FullKey(setup))
 		}
 	case "all":
-		for _, setup := range (checkView{Setup: a.Setup, Table: h.Snapshot(a.Scenario).Table()}).listedCases() {
+		for _, setup := range (checkView{Setup: a.Setup, Table: patch.Of(a.Scenario).Table}).listedCases() {
 			taken = h.Pool.Start(searches.FullKey(setup)) && taken
 		}
 	}

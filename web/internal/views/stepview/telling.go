@@ -3,7 +3,7 @@ package stepview
 import (
 	"interleave/engine"
 	"interleave/engine/render/commentary"
-	"interleave/engine/report/findings"
+	"interleave/engine/report/credit"
 	"interleave/engine/report/fix"
 	"interleave/web/internal/setupwords"
 )
@@ -24,7 +24,7 @@ type Telling struct {
 func (p *Page) Telling() Telling {
 	r := p.Run
 	t := Telling{Banner: p.Headline.Banner(), Step: r.Addr().Step, MayExplain: !r.Addr().Left.IsSet()}
-	t.Credit = findings.CreditOfRun(r.Addr().Alone(r.IsSecond())).String()
+	t.Credit = credit.OfRun(r.Addr().Alone(r.IsSecond())).String()
 	if r.Addr().Step > 0 {
 		t.Actor = r.Trace().Event(r.Addr().Step).Component
 	}

@@ -26,7 +26,7 @@ func checkAll(p *app.Program, cmd *cobra.Command, o checkOptions, s *engine.Scen
 		width = max(width, len(n.Name))
 	}
 	p.PrintText(fmt.Sprintf("%-*s  %11s  %s\n", width, "setup", "states", strings.Join(properties, "  ")))
-	searched := 0
+	var checked []checkResult
 	failed := 0
 	unknown := 0
 	cancelled := ""
@@ -40,7 +40,7 @@ func checkAll(p *app.Program, cmd *cobra.Command, o checkOptions, s *engine.Scen
 		}
 		p.PrintText(fmt.Sprintf("%-*s  %s\n", width, name, c.tableRow(properties)))
 		warnings.add(name, c)
-		searched++
+		checked = append(checked, c)
 		switch {
 		case c.result.Panic != nil:
 			failed++
@@ -63,10 +63,10 @@ func checkAll(p *app.Program, cmd *cobra.Command, o checkOptions, s *engine.Scen
 	if panicked == nil { // the warnings replay presets, which could fail in the same way
 		p.PrintText(warnings.text(s))
 	}
-	if findings := describeFindings(s); findings != "" {
-		p.PrintText(findings + "\n")
+	if verdict := describePatch(s, checked...); verdict != "" {
+		p.PrintText(verdict + "\n")
 	}
-	p.PrintText(fmt.Sprintf("%d setups searched: %d failed, %d unknown%s\n", searched, failed, unknown, cancelled))
+	p.PrintText(fmt.Sprintf("%d setups searched: %d failed, %d unknown%s\n", len(checked), failed, unknown, cancelled))
 	if panicked != nil {
 		return panicked
 	}

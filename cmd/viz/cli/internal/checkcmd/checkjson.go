@@ -8,7 +8,6 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/export/runjson"
-	"interleave/engine/report/findings"
 	"interleave/engine/report/fix"
 )
 
@@ -31,11 +30,17 @@ type CheckJSON struct {
 
 	Scope    string           `json:"scope,omitempty" says:"which cases the search has covered; present if it passes"`
 	Earlier  []earlierFailure `json:"earlierFailures,omitempty" says:"if the search passes: other settings in which stored searches show that the same versions fail"`
-	Findings []findingJSON    `json:"findings,omitempty" says:"if a node is patched: the known findings on the patch, as the model's authors report them"`
+	Patch    *patchJSON       `json:"patch,omitempty" says:"if a node is patched: what the stored searches of all settings say about the patch"`
+	Findings []findingJSON    `json:"findings,omitempty" says:"if a node is patched: the failures and costs that come with the patch, or remain"`
+}
+
+type patchJSON struct {
+	Sign string `json:"sign" says:"as on the page Check: ✓, ▲ if it adds or worsens a failure, ✕ if it leaves the bug, or empty while searches are unfinished"`
+	Text string `json:"text" says:"the headline of that page"`
 }
 
 type findingJSON struct {
-	Label    string `json:"label" says:"as on the page Check, such as New gap"`
+	Label    string `json:"label" says:"what the patch has to do with it, such as Added by the patch"`
 	Evidence string `json:"evidence" says:"where it was seen"`
 	Text     string `json:"text" says:"the finding, as a sentence"`
 }
@@ -93,9 +98,14 @@ func (c checkResult) addKnownResults(j *CheckJSON) {
 		j.Scope = fix.Scope(c.at.Setup)
 		j.Earlier = earlierFailures(c.at.Setup)
 	}
-	if hasPatchedNode(c.at.Setup) {
-		for _, f := range findings.Of(c.at.Scenario) {
-			j.Findings = append(j.Findings, findingJSON{Label: f.Label, Evidence: f.Evidence(), Text: f.Sentence})
+	if !hasPatchedNode(c.at.Setup) {
+		return
+	}
+	if result, ok := judgePatch(c.at.Scenario, c); ok {
+		summary := result.Summary()
+		j.Patch = &patchJSON{Sign: summary.Mark, Text: summary.Says}
+		for _, f := range result.Findings {
+			j.Findings = append(j.Findings, findingJSON{Label: f.Label, Evidence: f.Evidence(), Text: f.Sentence()})
 		}
 	}
 }

@@ -9,10 +9,9 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/explore"
 	"interleave/engine/explore/results"
-	"interleave/engine/report/checktable"
-	"interleave/engine/report/findings"
 	"interleave/engine/report/fix"
 	"interleave/engine/verdict"
+	"interleave/engine/verdict/patch"
 )
 
 // A search covers only one setup. This file adds the stored results of other setups, as the Check page does.
@@ -39,7 +38,7 @@ func earlierFailures(setup engine.Setup) (rows []earlierFailure) {
 	// The table of the Check page also has setups that the report does not declare. If the model panics in such a
 	// setup, that must not change the exit status of this check. The user sees the panic when checking that setup.
 	_ = engine.Contain(func() {
-		for _, f := range checktable.New(setup.Scenario()).OtherFailures(setup, results.FindInTable) {
+		for _, f := range verdict.TableOf(setup.Scenario()).OtherFailures(setup, results.FindInTable) {
 			if other := f.Run.Setup; !slices.ContainsFunc(declared, func(d fix.Failure) bool { return d.Setup == other }) {
 				rows = append(rows, earlierFailure{setupFlag(other), f.Property, fix.Settings(other, setup)})
 			}
@@ -63,16 +62,32 @@ func hasPatchedNode(setup engine.Setup) bool {
 	return hasPatch && slices.ContainsFunc(patched.Against(unpatched), func(a engine.Assignment) bool { return setup.Is(a.Key, a.Choice) })
 }
 
-// describeFindings returns a paragraph with the known findings on a report's patch, or "" if there are none.
-func describeFindings(s *engine.Scenario) string {
-	known := findings.Of(s)
-	if len(known) == 0 {
+// judgePatch returns what the stored searches say about the patch, together with those of this command. ok is false if
+// there is nothing to say, so a draft without stored results gets no verdict from a single search.
+func judgePatch(s *engine.Scenario, checked ...checkResult) (result patch.Result, ok bool) {
+	found := func(setup engine.Setup) (explore.Result, bool) {
+		for _, c := range checked {
+			if c.at.Setup == setup && c.result.Complete && len(c.at.Schedule) == 0 {
+				return c.result, true
+			}
+		}
+		return results.FindInTable(setup)
+	}
+	_ = engine.Contain(func() { result = patch.Of(s).Judge(found) }) // as in earlierFailures
+	return result, result.HasPatch() && (result.Tone() != fix.Neutral || result.Findings != nil)
+}
+
+// describePatch returns a paragraph on the result of judgePatch, or "".
+func describePatch(s *engine.Scenario, checked ...checkResult) string {
+	result, ok := judgePatch(s, checked...)
+	if !ok {
 		return ""
 	}
 	var out app.TextBuilder
-	out.WriteLine("\nknown findings on the patch, as the model's authors report them:")
-	for _, f := range known {
-		out.WriteEscaped("  ", f.Label, " (", f.Evidence(), "): ", f.Sentence)
+	out.WriteLine("\nthe patch, in all settings that were searched:")
+	out.WriteEscaped("  ", result.Summary().String())
+	for _, f := range result.Findings {
+		out.WriteEscaped("  ", f.Label, " (", f.Evidence(), "): ", f.Sentence())
 	}
 	return out.String()
 }

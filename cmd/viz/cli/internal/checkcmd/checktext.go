@@ -67,7 +67,7 @@ func (c checkResult) Text() string {
 	c.writeSimulationNote(&out)
 	c.writeAbstractProof(&out)
 	if hasPatchedNode(c.at.Setup) {
-		out.WriteString(describeFindings(s))
+		out.WriteString(describePatch(s, c))
 	}
 	out.WriteLine("\n", c.conclusion())
 	return out.String()

@@ -5,7 +5,6 @@ import (
 
 	"interleave/engine/compare"
 	"interleave/engine/render/diagram"
-	"interleave/web/internal/setupwords"
 	"interleave/web/internal/steprun"
 )
 
@@ -23,7 +22,7 @@ func newPatchSwitch(r *steprun.Run, component string) (patchSwitch, bool) {
 		if p.Switch.Component != component {
 			continue
 		}
-		if p.IsOn || setupwords.Chosen(r.Setup(), p.Switch).HasPatch {
+		if p.IsOn || r.Setup().Chosen(p.Switch).HasPatch {
 			unpatched := p.Switch.Choices[0].Key
 			return patchSwitch{isOn: true, command: r.SwitchCommand(p.Switch.Key, unpatched)}, true
 		}

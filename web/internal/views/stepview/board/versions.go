@@ -1,15 +1,14 @@
 package board
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/answer"
 	"interleave/engine/compare"
 	"interleave/engine/render/diagram"
-	"interleave/engine/report/fix"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
 	"interleave/web/internal/setupwords"
@@ -91,14 +90,14 @@ func versionLabel(r *steprun.Run, component string, isSwitchedOn bool) string {
 // choiceTag returns the words for a node's choice. They stand without the title of the switch, so a choice such as "for
 // a signal" needs other words. A report gives those in answer.txt, with the line "tag SWITCH: CHOICE".
 func choiceTag(setup engine.Setup, sw engine.Switch) string {
-	choice := setupwords.Chosen(setup, sw).Title
+	choice := setup.Chosen(sw).Title
 	line := "tag " + sw.Title + ": " + choice
-	answer := setup.Scenario().Answer
-	if !strings.Contains(answer, line) { // which saves the parsing for nearly every tag
+	text := setup.Scenario().Answer
+	if !strings.Contains(text, line) { // which saves the parsing for nearly every tag
 		return choice
 	}
-	for _, s := range fix.ParseAnswer(answer) {
-		if slices.Contains(s.Lines, line) {
+	for _, s := range answer.Parse(text) {
+		if s.Has(line) {
 			return s.Says
 		}
 	}

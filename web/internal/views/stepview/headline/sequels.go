@@ -7,7 +7,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
-	"interleave/engine/sentences"
+	"interleave/engine/verdict/patch"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
@@ -44,10 +44,9 @@ func isPatchedPreset(r *steprun.Run) bool {
 // if the report declares none for it.
 func followUpButton(r *steprun.Run) (b controls.Button) {
 	r.TryModelCall(func() {
-		if f, ok := places.FollowUpOf(r.Addr().Scenario, r.Addr().Preset); ok {
-			b = related.PlayButton(r, "follow-up", "See the follow-up", f.Run.At(f.From), f.From)
-			b.Attributes["data-plays-to"] = fmt.Sprint(f.Run.Step)
-			b.Attributes["data-opening"] = fmt.Sprintf("Back to step %d, now with the follow-up\n%s", f.From, sentences.Sentence(f.Says))
+		if run, ok := patch.Of(r.Addr().Scenario).FollowUpRun(r.Addr().Preset); ok {
+			b = related.PlayButton(r, "follow-up", "See the follow-up", run.At(0), 0)
+			b.Attributes["data-plays-to"] = fmt.Sprint(run.Step)
 		}
 	})
 	return b

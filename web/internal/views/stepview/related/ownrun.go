@@ -21,7 +21,7 @@ func OwnRunButton(r *steprun.Run) controls.Button {
 func PreludeOf(r *steprun.Run) engine.Schedule {
 	report, _ := r.Places().ReportRun(r.Addr().Scenario)
 	n := r.Addr().Scenario.Prelude
-	if n <= 0 || n > len(report.Schedule) || !steprun.StartsWith(r.Addr().Schedule, report.Schedule[:n]) {
+	if n <= 0 || n > len(report.Schedule) || !r.Addr().Schedule.HasPrefix(report.Schedule[:n]) {
 		return nil
 	}
 	return report.Schedule[:n:n]

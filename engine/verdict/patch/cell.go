@@ -1,0 +1,194 @@
+package patch
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/answer"
+	"interleave/engine/explore"
+	"interleave/engine/explore/rollout"
+	"interleave/engine/report/fix"
+	"interleave/engine/verdict"
+)
+
+// A Sign says what becomes of one failure with one fix. The baseline is always the unpatched version.
+type Sign int
+
+// The signs. A cell has the first that applies.
+const (
+	Adds         Sign = iota // a search finds the failure, and a complete one finds none unpatched in the same settings
+	Worsens                  // the author says so, and a replay confirms it
+	Fails                    // a search has a counterexample
+	Unfinished               // a search has no result or stopped at a limit, or its counterexample only waits or reaches a bound
+	Passes                   // every search is complete, and has found nothing
+	Unsearched               // only the patch's searches have led to the row, and none is planned for this fix
+	Inapplicable             // the model does not allow these versions in the row's settings, or lacks the property there
+)
+
+// IsRegression reports whether the fix adds or worsens the failure. There is no other definition of a regression.
+func (s Sign) IsRegression() bool { return s == Adds || s == Worsens }
+
+// IsFailure reports whether some run has the failure.
+func (s Sign) IsFailure() bool { return s.IsRegression() || s == Fails }
+
+// Mark returns the character that tells the sign without colour.
+func (s Sign) Mark() string { return [...]string{"✕", "✕", "✕", "?", "✓", "–", "–"}[s] }
+
+// String returns the word beside the mark.
+func (s Sign) String() string {
+	return [...]string{"new", "worse", "fails", "unfinished", "passes", "not searched", "does not apply"}[s]
+}
+
+// A Cell has the sign of one failure with one fix, and its evidence.
+type Cell struct {
+	Sign     Sign
+	Searches []Search
+	// Run shows the failure. It has no events if the failure is that a state cannot be reached.
+	Run      address.Address
+	Property string // that Run violates
+	// FailsBeyondPatch is true if another fix fails a search that the patch passes.
+	FailsBeyondPatch bool
+
+	// Only [Plan.Compare] sets these fields.
+
+	Unless   []string // the conditions of the failures that a ✓ excludes, such as "the local lease is on"
+	AsLongAs []string // the guarantees of the real system on which a ✓ relies
+	Notes    []string // the author's sentences
+}
+
+// A Search is what is known of one property in one setup.
+type Search struct {
+	Setup     engine.Setup
+	HasResult bool
+	States    int
+	Answer    explore.Answer // has only its name without a result, and may lack its title
+	Verdict   verdict.Property
+
+	planned rollout.Search
+}
+
+func (s Search) fails() bool { return s.Verdict.IsViolation() }
+
+// passes reports whether the cell has a search for the same property and settings as s, which has found nothing.
+func (c Cell) passes(s Search) bool {
+	return slices.ContainsFunc(c.Searches, func(own Search) bool { return own.planned == s.planned && own.Verdict.Kind == verdict.Safe })
+}
+
+// judgeCell returns the cell of a row in the next column. The row has the cells of the earlier columns.
+func (j *judge) judgeCell(row Row, column rollout.Column) Cell {
+	var cell Cell
+	for _, planned := range row.Searches {
+		if search, applies := j.lookUp(row, planned, column); applies {
+			cell.Searches = append(cell.Searches, search)
+		}
+	}
+	failingWherePasses := func(other int) int {
+		return slices.IndexFunc(cell.Searches, func(s Search) bool { return s.fails() && other < len(row.Cells) && row.Cells[other].passes(s) })
+	}
+	shown := slices.IndexFunc(cell.Searches, Search.fails)
+	if i := failingWherePasses(rollout.PatchColumn); i >= 0 {
+		cell.FailsBeyondPatch = true
+		shown = i
+	}
+	if i := failingWherePasses(rollout.UnpatchedColumn); i >= 0 {
+		return cell.failing(Adds, cell.Searches[i])
+	}
+	if len(row.Cells) > rollout.UnpatchedColumn && j.findWorseRun(row, column, &cell) {
+		return cell
+	}
+	isOpen := func(s Search) bool { return s.Verdict.Kind != verdict.Safe }
+	switch {
+	case shown >= 0:
+		return cell.failing(Fails, cell.Searches[shown])
+	case cell.Searches == nil:
+		cell.Sign = Inapplicable
+	case row.isUnlisted && len(row.Cells) > rollout.PatchColumn && !cell.Searches[0].HasResult:
+		cell.Sign = Unsearched
+	case slices.ContainsFunc(cell.Searches, isOpen):
+		cell.Sign = Unfinished
+	default:
+		cell.Sign = Passes
+	}
+	return cell
+}
+
+// lookUp returns the result of a planned search with the versions of a column.
+func (j *judge) lookUp(row Row, planned rollout.Search, column rollout.Column) (s Search, applies bool) {
+	setup, isAllowed := column.On(planned.Base, row.Nodes)
+	if !isAllowed {
+		return s, false
+	}
+	var r explore.Result
+	hasResult := false
+	if j.isSearched(setup) {
+		r, hasResult = j.search(setup)
+	}
+	a, hasAnswer := r.Answer(planned.Property)
+	lacksProperty := hasResult && r.Panic == nil && !hasAnswer
+	if lacksProperty || a.Inapplicable != "" {
+		return s, false
+	}
+	if !hasAnswer {
+		a = explore.Answer{Name: planned.Property, Verdict: engine.Unknown}
+	}
+	a.Optional = false // the row asks for the property, even where the system does not require it
+	return Search{Setup: setup, HasResult: hasResult, States: r.States, Answer: a, Verdict: verdict.OfProperty(setup, a), planned: planned}, true
+}
+
+// isSearched reports whether a setup is declared, or planned for Check. A reader may search any other setup, but a
+// verdict must not depend on what somebody happens to have tried.
+func (p *Plan) isSearched(setup engine.Setup) bool {
+	return setup.Name() != "" || setup == p.scenario.Default() || p.Table.Has(setup)
+}
+
+// failing returns the cell with a sign, and with the counterexample of a search.
+func (c Cell) failing(sign Sign, s Search) Cell {
+	c.Sign = sign
+	c.Run = address.Found(s.Setup, s.Answer.Schedule)
+	c.Property = s.Answer.Name
+	return c
+}
+
+// findWorseRun gives a cell the sign Worsens, if the author says that the patch worsens the row's failure, and a replay
+// confirms that for the cell's fix. It tries the author's run, and then the cell's counterexamples.
+func (j *judge) findWorseRun(row Row, column rollout.Column, cell *Cell) bool {
+	if row.Statement().Topic != answer.Worsens || cell.Searches == nil {
+		return false
+	}
+	try := func(run address.Address, unpatched engine.Setup, unpatchedEvents engine.Schedule, property string) bool {
+		withFix := countNodes(fix.Violation(j.source.Replay(run.Setup, run.Schedule), property))
+		if withFix <= countNodes(fix.Violation(j.source.Replay(unpatched, unpatchedEvents), property)) {
+			return false
+		}
+		cell.Sign = Worsens
+		cell.Run = run
+		cell.Property = property
+		return true
+	}
+	// The author's run belongs to the first search. Where that passes, the run can only fail by reaching a bound.
+	first := cell.Searches[0]
+	if stated, ok := j.statedRun(row.Statement()); ok && first.Verdict.Kind != verdict.Safe {
+		run, isFeasible := j.under(stated, column, row.Nodes)
+		if isFeasible && try(run, Without(stated.Setup), stated.Schedule, first.Answer.Name) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(cell.Searches, func(s Search) bool {
+		return s.fails() && try(address.Found(s.Setup, s.Answer.Schedule), s.planned.Base, s.Answer.Schedule, s.Answer.Name)
+	})
+}
+
+// countNodes returns the number of nodes whose cells show a violation. That is at least 1 if there is a violation.
+func countNodes(violates fix.Answer, cells []string) int {
+	if violates != fix.Yes {
+		return 0
+	}
+	nodes := map[string]bool{}
+	for _, key := range cells {
+		node, _, _ := strings.Cut(key, "/")
+		nodes[node] = true
+	}
+	return max(1, len(nodes))
+}

@@ -1,0 +1,172 @@
+package patch
+
+import (
+	"cmp"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/answer"
+	"interleave/engine/explore"
+	"interleave/engine/explore/results"
+	"interleave/engine/explore/rollout"
+	"interleave/engine/report/fix"
+)
+
+const notChecked = "no search has ended yet"
+
+// A weigher checks points against the searches that are known at one moment.
+type weigher struct {
+	*judge
+	result    Result
+	simulated fix.Found
+}
+
+// Evidence is the result of a property in a setup.
+type Evidence struct {
+	explore.Answer
+	Method Method // "" if the result is unknown
+	Count  int    // of the search's states, or of the random runs
+}
+
+// Fails reports whether the property is known to be violated.
+func (e Evidence) Fails() bool { return e.Method != "" && e.Failed() }
+
+// isProven reports whether the property holds in all states.
+func (e Evidence) isProven() bool { return e.Method == BySearch && !e.Failed() }
+
+// EvidenceOf returns what a search, an abstraction or random runs show about a property in a setup.
+func (p *Plan) EvidenceOf(setup engine.Setup, property string, searches Searches) Evidence {
+	return weigher{judge: p.newJudge(searches.Found), simulated: searches.Simulated}.evidenceOf(setup, property)
+}
+
+func (w weigher) evidenceOf(setup engine.Setup, property string) Evidence {
+	searched, _ := w.search(setup)
+	a, hasProperty := searched.Answer(property)
+	if a.Verdict == engine.Broken || searched.Complete && hasProperty && a.Inapplicable == "" { // a stopped search may have a counterexample
+		return Evidence{a, BySearch, searched.States}
+	}
+	runs, hasRuns := w.simulated(setup)
+	a, hasProperty = runs.Answer(property)
+	if proof, _ := results.FindProof(setup); proof.Proves(property) && !a.Failed() && !searched.Complete {
+		return Evidence{a, ByAbstraction, proof.States}
+	}
+	if hasRuns && hasProperty && a.Inapplicable == "" {
+		return Evidence{a, ByRandomRuns, runs.Simulation.Runs}
+	}
+	return Evidence{}
+}
+
+// weigh returns a point with its evidence, or with the reason to doubt it.
+func (w weigher) weigh(r replayedPoint) Point {
+	p := r.Point
+	p.Group = w.result.groupOf(r.Statement)
+	switch {
+	case p.Doubt != "", p.Value("outside") != "":
+		// Nothing can be checked.
+	case p.Topic == answer.FollowUp:
+		p.Method = ByReplay
+	case r.isOtherFix:
+		p.Doubt = cmp.Or(w.addFixEvidence(&p, r), w.findSideEffect(r.Setup))
+	case p.Topic == answer.Fixes:
+		p.Doubt = w.addFixEvidence(&p, r)
+	default:
+		p.Doubt = cmp.Or(w.addFailureEvidence(&p, r), w.checkTopic(r))
+	}
+	if p.Doubt != "" {
+		p.Method = ""
+		p.Real = RealRun{}
+		p.Missed = ""
+	}
+	return p
+}
+
+// addFixEvidence adds to p the evidence that a property is violated without the patch and holds with it. It returns
+// a reason to doubt that, or "".
+func (w weigher) addFixEvidence(p *Point, r replayedPoint) string {
+	with := w.evidenceOf(r.Setup, r.Property)
+	without := w.evidenceOf(Without(r.Setup), r.Property)
+	if !p.HasRun() && without.Fails() && without.Found() {
+		p.Run = w.AtRest(address.Found(r.Setup, without.Schedule))
+	}
+	p.Method = with.Method
+	if p.Method == "" && r.Value("search") == "" && !w.isSearched(r.Setup) {
+		p.Method = ByReplay
+	}
+	switch {
+	case r.Setup != With(r.Setup) && !r.isOtherFix:
+		return "its setup lacks the patch"
+	case (r.violates || with.Fails()) && r.isOtherFix:
+		return "that version violates the property"
+	case r.violates || with.Fails():
+		return "the patched version violates the property"
+	case p.Method == "" || without.Method == "" && !r.violatesUnpatched:
+		return notChecked
+	case !without.Fails() && !r.violatesUnpatched:
+		return "the property holds without the patch too"
+	}
+	return ""
+}
+
+// findSideEffect returns a clause on a required property that another fix violates, unless the unpatched version
+// is known to violate it too. It returns "" if there is none.
+func (w weigher) findSideEffect(setup engine.Setup) string {
+	r, _ := w.search(setup)
+	for _, a := range r.Answers {
+		if !a.Failed() || w.evidenceOf(Without(setup), a.Name).Fails() {
+			continue
+		}
+		if property := w.declaration(setup, a.Name); !property.Optional {
+			return "that version violates “" + property.Title + "”"
+		}
+	}
+	return ""
+}
+
+// addFailureEvidence adds to p the evidence for a violated property or a cost. It returns a reason to doubt
+// that, or "".
+func (w weigher) addFailureEvidence(p *Point, r replayedPoint) string {
+	seen := w.evidenceOf(r.Setup, r.Property)
+	preset, hasPreset := rollout.PresetOf(w.scenario, r.Statement)
+	isCost := rollout.IsCost(w.scenario, r.Statement)
+	p.Method = ByReplay
+	if seen.Fails() && !isCost {
+		p.Method = seen.Method
+	}
+	if !p.HasRun() && seen.Fails() && seen.Found() {
+		p.Run = address.Found(r.Setup, seen.Schedule)
+	}
+	p.Missed = w.missingBuild(preset.Name)
+	isShown := r.violates || isCost || preset.IsLimit() && seen.Fails() // the run of a limitation may end before its failure
+	switch {
+	case r.Value("cell") != "" && !r.changesCell:
+		return "the patch does not change " + r.Value("cell") + " there"
+	case hasPreset && !isShown:
+		return "its run does not violate the property"
+	case !hasPreset && seen.Method == "":
+		return notChecked
+	case !hasPreset && !seen.Fails():
+		return "the property holds"
+	case r.Value("unlike") != "" && !w.evidenceOf(r.safe, r.Property).isProven():
+		return "no search shows that the property holds in " + r.Value("unlike")
+	}
+	return ""
+}
+
+// checkTopic returns why a point about a failure does not belong to the topic that its author has chosen, or "".
+func (w weigher) checkTopic(r replayedPoint) string {
+	preset, _ := rollout.PresetOf(w.scenario, r.Statement)
+	row, hasRow := w.result.rowOf(r.Statement)
+	switch {
+	case r.IsImplied:
+		return ""
+	case (r.Topic == answer.Leaves || r.Topic == answer.Worsens) && r.Setup == Without(r.Setup):
+		return "its setup lacks the patch"
+	case r.Topic == answer.Leaves && hasRow && row.Patched().Sign == Adds:
+		return "the patch adds it"
+	case r.Topic == answer.Worsens && hasRow && row.Patched().Sign == Fails:
+		return "no replay shows that the patch makes it worse"
+	case r.Topic == answer.Finds && preset.IsLimit() && preset.Tag() == "":
+		return "it is no finding of the model"
+	}
+	return ""
+}

@@ -1,0 +1,113 @@
+package patch
+
+import (
+	"sync"
+	"sync/atomic"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/answer"
+	"interleave/engine/compare"
+	"interleave/engine/explore"
+	"interleave/engine/explore/results"
+	"interleave/engine/explore/rollout"
+	"interleave/engine/report/checktable"
+	"interleave/engine/report/compared"
+	"interleave/engine/report/fix"
+	"interleave/engine/verdict"
+)
+
+// A Plan has what a report declares about its patch. It is safe for concurrent use. Its methods panic if the model does.
+type Plan struct {
+	Table *checktable.Table
+
+	scenario   *engine.Scenario
+	statements []answer.Statement
+	source     analysis.Source // keeps the machines, and never searches
+	compared   func() compared.Comparison
+	replayed   func() []replayedPoint
+	outlines   func() []runOutline
+
+	// These are set once the searches can no longer change them.
+	result atomic.Pointer[Result]
+	grid   atomic.Pointer[Grid]
+}
+
+// plans maps each report to its *Plan.
+var plans sync.Map
+
+// Of returns the plan of a report. The report must not change afterwards.
+func Of(s *engine.Scenario) *Plan {
+	if known, ok := plans.Load(s); ok {
+		return known.(*Plan)
+	}
+	p := &Plan{Table: verdict.TableOf(s), scenario: s, statements: rollout.Statements(s)}
+	p.source = p.Table.Replayer()
+	p.compared = sync.OnceValue(func() compared.Comparison { return compared.Parse(s.Compared) })
+	p.replayed = sync.OnceValue(p.replayPoints)
+	p.outlines = sync.OnceValue(p.outlinePoints)
+	if s.FromFile() { // the cache must not keep an opened file alive
+		return p
+	}
+	known, _ := plans.LoadOrStore(s, p)
+	return known.(*Plan)
+}
+
+// A judge reads the searches that are known at one moment. It is not safe for concurrent use.
+type judge struct {
+	*Plan
+	found    fix.Found
+	skimmed  map[engine.Setup]explore.Result
+	isMissed bool // some setup that was asked for has no result
+}
+
+func (p *Plan) newJudge(found fix.Found) *judge {
+	return &judge{Plan: p, found: found, skimmed: map[engine.Setup]explore.Result{}}
+}
+
+// search returns the result of a setup. Its answers may have only what [results.Skim] reads: the start page judges
+// every report, and reading a result in full builds a machine.
+func (j *judge) search(setup engine.Setup) (explore.Result, bool) {
+	r, ok := j.skimmed[setup]
+	if !ok {
+		r, ok = results.Skim(setup)
+	}
+	if ok {
+		j.skimmed[setup] = r
+		return r, true
+	}
+	r, ok = j.found(setup)
+	j.isMissed = j.isMissed || !ok
+	return r, ok
+}
+
+// isFinal reports whether later searches cannot change what j has read.
+func (j *judge) isFinal() bool { return j.scenario.VerdictsAreCurrent && !j.isMissed }
+
+// declaration returns a property as a setup declares it, or the zero value.
+func (p *Plan) declaration(setup engine.Setup, property string) engine.Verdict {
+	for _, v := range p.source.Replay(setup, nil).Steps[0].Verdicts {
+		if v.Property == property {
+			return v
+		}
+	}
+	return engine.Verdict{}
+}
+
+// violates reports whether some events violate a property in a setup, as [fix.Violates] decides that.
+func (p *Plan) violates(setup engine.Setup, events engine.Schedule, property string) bool {
+	return fix.Violates(p.source.Replay(setup, events), property) == fix.Yes
+}
+
+// With returns a setup with the patch on all nodes, and the same settings.
+func With(setup engine.Setup) engine.Setup { return withRole(setup, engine.SetupPatched) }
+
+// Without returns a setup with the unpatched version on all nodes, and the same settings.
+func Without(setup engine.Setup) engine.Setup { return withRole(setup, engine.SetupUnpatched) }
+
+func withRole(setup engine.Setup, role engine.SetupRole) engine.Setup {
+	if other, ok := compare.WithRole(setup, role); ok {
+		return other
+	}
+	return setup
+}

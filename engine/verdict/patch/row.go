@@ -1,0 +1,154 @@
+package patch
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/answer"
+	"interleave/engine/explore/rollout"
+	"interleave/engine/report/fix"
+	"interleave/engine/verdict"
+)
+
+// A Row is one failure.
+type Row struct {
+	rollout.Failure
+	Group Group
+	Cells []Cell // one for each column
+
+	// Only [Plan.Compare] sets these fields.
+
+	Closer *Closer  // nil unless the patch has the failure, and a follow-up closes it
+	Notes  []string // the author's sentences on the searches of the whole row
+
+	isUnlisted  bool // a search has found it, and the report does not plan it
+	isSafeguard bool // the report requires its property of any fix
+}
+
+// Unpatched returns the cell of the unpatched version.
+func (r Row) Unpatched() Cell { return r.Cells[rollout.UnpatchedColumn] }
+
+// Patched returns the cell of the patch. The report must have one.
+func (r Row) Patched() Cell { return r.Cells[rollout.PatchColumn] }
+
+// Condition returns a clause on when the failure happens, to follow "only if", or "".
+func (r Row) Condition() string {
+	if r.Nodes != nil {
+		return cmp.Or(r.Statement().Value("if"), "some nodes are still unpatched")
+	}
+	return r.Statement().Value("if")
+}
+
+// ByDefault says whether the real system has the failure with its default settings, according to the author.
+func (r Row) ByDefault() fix.Answer {
+	switch statement := r.Statement(); {
+	case statement.Value("needs") != "":
+		return fix.No
+	case statement.Has("default"):
+		return fix.Yes
+	}
+	return fix.Unknown
+}
+
+// judgeRow returns a row with a cell for each column. columns must begin with the unpatched version. The row may have
+// its first cells already.
+func (j *judge) judgeRow(row Row, columns []rollout.Column) Row {
+	row.Cells = slices.Clone(row.Cells)
+	for _, column := range columns[len(row.Cells):] {
+		row.Cells = append(row.Cells, j.judgeCell(row, column))
+	}
+	if row.Name == "" {
+		row.Name = j.nameByProperty(row)
+	}
+	if len(row.Cells) > rollout.PatchColumn {
+		row.Group = newGroup(row.effect(), row.Statement())
+	}
+	return row
+}
+
+func (r Row) effect() Effect {
+	switch patched := r.Patched().Sign; {
+	case patched.IsFailure() && r.IsTicketBug:
+		return NotFixed
+	case patched.IsRegression():
+		return Regression
+	case patched == Fails && r.Statement().Kind() == answer.OtherBug:
+		return OtherBug
+	case patched == Fails:
+		return Left
+	case patched == Unfinished, r.Unpatched().Sign == Unfinished:
+		return Undecided
+	case patched == Passes && r.Unpatched().Sign == Fails:
+		return Fixed
+	}
+	return Absent
+}
+
+// isOpen reports whether a further search could still change the patch's sign.
+func (r Row) isOpen() bool {
+	return r.Group.Effect == Undecided || slices.ContainsFunc(r.Patched().Searches, func(s Search) bool {
+		isOpenUnpatched := func(other Search) bool {
+			return other.planned == s.planned && other.Verdict.Kind == verdict.Inconclusive && other.Answer.Verdict == engine.Unknown
+		}
+		mayBeAdded := s.fails() && !r.isUnlisted && slices.ContainsFunc(r.Unpatched().Searches, isOpenUnpatched)
+		return s.Verdict.IsOpen() || mayBeAdded
+	})
+}
+
+// sortRows sorts rows by their groups. Within a group, an added failure comes before one that only gets worse.
+func sortRows(rows []Row) {
+	slices.SortStableFunc(rows, func(a, b Row) int {
+		return cmp.Or(a.Group.compare(b.Group), cmp.Compare(a.Patched().Sign, b.Patched().Sign))
+	})
+}
+
+// withProperties gives every required property to the row of a draft that does not say which one its bug violates.
+func (p *Plan) withProperties(failure rollout.Failure) rollout.Failure {
+	if failure.Searches[0].Property != "" {
+		return failure
+	}
+	failure.Name = cmp.Or(failure.Name, "a violation of any property")
+	var searches []rollout.Search
+	for _, search := range failure.Searches {
+		for _, v := range p.source.Replay(search.Base, nil).Steps[0].Verdicts {
+			if !v.Optional {
+				searches = append(searches, rollout.Search{Base: search.Base, Property: v.Property})
+			}
+		}
+	}
+	if searches != nil {
+		failure.Searches = searches
+	}
+	return failure
+}
+
+// nameByProperty names a row that has no name from its author. A model may word a risk for each version, so the words
+// are those of the last column that fails.
+func (p *Plan) nameByProperty(r Row) string {
+	setup := r.Searches[0].Base
+	property := r.Searches[0].Property
+	for _, cell := range r.Cells {
+		if cell.Sign.IsFailure() {
+			setup = cell.Run.Setup
+		}
+	}
+	if _, ending := findEnding(setup, property); ending.Risk != "" {
+		return ending.Risk
+	}
+	return "a violation of “" + cmp.Or(p.declaration(setup, property).Title, property) + "”"
+}
+
+// findEnding returns what a model says of a violation of a property. The lower its rank, the more serious it is.
+func findEnding(setup engine.Setup, property string) (rank int, ending engine.RuleEnding) {
+	declare := setup.Scenario().Ending
+	if declare == nil {
+		return 0, ending
+	}
+	properties := declare(setup).Rules
+	i := slices.IndexFunc(properties, func(r engine.RuleEnding) bool { return r.Name == property })
+	if i < 0 {
+		return len(properties), ending
+	}
+	return i, properties[i]
+}

@@ -1,0 +1,103 @@
+package patch
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/answer"
+	"interleave/engine/explore/rollout"
+	"interleave/engine/internal/carry"
+)
+
+// statedRun returns the run with which a statement shows its failure: its preset, or else its recording.
+func (p *Plan) statedRun(statement answer.Statement) (run address.Address, ok bool) {
+	if setup, events, err := p.scenario.Preset(statement.Value("preset")); err == nil {
+		run = address.Of(p.scenario, setup, events)
+		run.Preset = statement.Value("preset")
+		return run, true
+	}
+	run, _, err := p.findRecordedRun(statement.Value("recorded"))
+	return run, err == nil
+}
+
+// under returns a run with the fix of a column, on some nodes or all. An event that the fix puts off comes later.
+// isFeasible is false if the model does not allow the fix in the run's settings, or some event never happens.
+func (p *Plan) under(run address.Address, column rollout.Column, nodes []string) (other address.Address, isFeasible bool) {
+	setup, isAllowed := column.On(Without(run.Setup), nodes)
+	if !isAllowed {
+		return other, false
+	}
+	events, isFeasible := carry.Postpone(p.source.Replay(run.Setup, run.Schedule), p.source.Replay(setup, nil).Machine)
+	return address.Found(setup, events), isFeasible
+}
+
+// chooseRun gives a cell the run that best shows its row's failure. The shortest counterexample may show another
+// failure of the same property: unpatched HDDS-16810 has a false BCSID long before it has the race of the row "old
+// tree". Or its box may name a worse failure that follows. So the row's presets come first, and the ticket's run last.
+func (p *Plan) chooseRun(row Row, column rollout.Column, cell *Cell) {
+	restsOnRun := cell.Sign != Fails || cell.FailsBeyondPatch && row.Patched().Sign.IsFailure()
+	if restsOnRun || len(cell.Run.Schedule) == 0 {
+		return
+	}
+	var fallback *Cell
+	for candidate := range p.candidateRuns(row, column, *cell) {
+		run := p.source.Extend(candidate.Run.Setup, candidate.Run.Schedule)
+		if row.HasProperty(run.EndingProperty()) {
+			*cell = candidate
+			return
+		}
+		if fallback == nil {
+			fallback = &candidate
+		}
+	}
+	*cell = *fallback
+}
+
+// candidateRuns yields a cell with each run that violates a property of its row.
+func (p *Plan) candidateRuns(row Row, column rollout.Column, cell Cell) func(yield func(Cell) bool) {
+	tryPreset := func(name string, yield func(Cell) bool) bool {
+		stated, ok := p.statedRun(answer.Statement{Lines: []string{"preset " + name}})
+		if !ok {
+			return true
+		}
+		run, _ := p.under(stated, column, row.Nodes)
+		if run.Scenario == nil {
+			return true
+		}
+		for n, step := range p.source.Replay(run.Setup, run.Schedule).Steps {
+			i := slices.IndexFunc(step.Verdicts, func(v engine.Verdict) bool { return v.Outcome == engine.Broken && row.HasProperty(v.Property) })
+			if i >= 0 {
+				cell.Run = address.Found(run.Setup, run.Schedule[:n])
+				cell.Property = step.Verdicts[i].Property
+				return yield(cell)
+			}
+		}
+		return true
+	}
+	return func(yield func(Cell) bool) {
+		for _, name := range row.Presets() {
+			if !row.IsTicketBug && !tryPreset(name, yield) {
+				return
+			}
+		}
+		for _, s := range cell.Searches {
+			if s.fails() && !yield(cell.failing(Fails, s)) {
+				return
+			}
+		}
+		if row.IsTicketBug {
+			tryPreset(engine.ReportPresetName, yield)
+		}
+	}
+}
+
+// AtRest returns the address of the step at which a run comes to rest. A fix shows only there: before it, the replicas
+// may still differ or a request may wait.
+func (p *Plan) AtRest(run address.Address) address.Address {
+	run = run.At(len(run.Schedule))
+	_, settled := analysis.Continue(p.source.Replay(run.Setup, run.Schedule))
+	run.Tail = max(0, settled-run.Step)
+	return run
+}

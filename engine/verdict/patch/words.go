@@ -1,0 +1,174 @@
+package patch
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine/report/fix"
+	"interleave/engine/sentences"
+)
+
+// This file words a result.
+
+func (r Result) sign(says string) fix.Sign {
+	return fix.Sign{Mark: r.Tone().Mark(), Tone: r.Tone(), Says: sentences.Spell(r.Scenario, says)}
+}
+
+func (r Result) nameBug() string {
+	if r.Scenario.URL == "" {
+		return "the reported bug"
+	}
+	return "the ticket’s bug"
+}
+
+// Headline returns one sentence on what becomes of the ticket's bug, and on the first regression. It has the tone of
+// the patch.
+func (r Result) Headline() fix.Sign {
+	switch r.Standing {
+	case Unchecked:
+		return fix.Sign{Tone: fix.Neutral, Says: "The model fails."}
+	case NoPatch:
+		return r.describeReproduction()
+	case BugRemains:
+		return r.sign("The patch does not fix " + r.nameBug() + ".")
+	case FailsSafeguard:
+		row := r.Rows[slices.IndexFunc(r.Rows, Row.failsSafeguard)]
+		return r.sign("The patch is no fix, because it has another failure: " + row.Name + ".")
+	case PartlyFixed:
+		return r.sign("The patch fixes " + r.nameBug() + " with the default settings, but leaves it with others.")
+	case BugUndecided:
+		return r.sign("There is no answer yet: not all orders were searched.")
+	case NotReproduced:
+		return r.sign("No order searched has the bug, even unpatched.")
+	}
+	if regressions := r.RowsWith(Regression); regressions != nil {
+		return r.sign("The patch fixes " + r.nameBug() + ", but " + regressions[0].describeRegression() + ".")
+	}
+	return r.sign("The patch fixes " + r.nameBug() + " in every order searched.")
+}
+
+func (r Result) describeReproduction() fix.Sign {
+	switch r.Rows[0].Unpatched().Sign {
+	case Fails:
+		return fix.Sign{Mark: fix.Bad.Mark(), Tone: fix.Bad, Says: "The model reproduces the bug."}
+	case Passes:
+		return fix.Sign{Tone: fix.Neutral, Says: "The bug does not appear."}
+	}
+	return fix.Sign{Tone: fix.Neutral, Says: "Nobody knows yet whether the model reproduces the bug."}
+}
+
+// describeRegression returns a clause without its subject: "adds a failure: a stuck container".
+func (r Row) describeRegression() string {
+	clause := "makes a failure worse"
+	if r.Patched().Sign == Adds {
+		clause = "adds a failure"
+	}
+	if r.Nodes != nil {
+		clause += " during a rolling upgrade"
+	}
+	return clause + ": " + r.Name
+}
+
+// Details returns the sentences that follow the headline: on further regressions, and on the failures that remain.
+func (r Result) Details() string {
+	var all []string
+	regressions := r.RowsWith(Regression)
+	for i, row := range regressions {
+		if i > 0 || r.Standing != BugFixed {
+			all = append(all, "It also "+row.describeRegression()+".")
+		}
+	}
+	all = append(all, r.describeMention(regressions))
+	if r.Tone() == fix.Good {
+		all = append(all, "It adds no failure.")
+	}
+	if r.Standing == BugFixed {
+		all = append(all, r.countRemaining())
+	}
+	if r.Standing == BugFixed && r.IsUnfinished {
+		all = append(all, "Other searches are unfinished.")
+	}
+	if r.Standing == BugFixed && slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.isOtherBugOfPatch }) {
+		all = append(all, "Another bug remains.")
+	}
+	return sentences.Spell(r.Scenario, strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " "))
+}
+
+// describeMention says whether the ticket tells of the regressions, if that is the same for all. Otherwise it returns "".
+func (r Result) describeMention(regressions []Row) string {
+	if regressions == nil || slices.ContainsFunc(regressions, func(row Row) bool { return row.Group != regressions[0].Group }) {
+		return ""
+	}
+	it := [...]string{"this", "both", "these"}[min(len(regressions), 3)-1]
+	ticket := "The " + Ticket(r.Scenario)
+	return [...]string{ticket + " states " + it + ".", ticket + " does not mention " + it + ".", ""}[regressions[0].Group.Mention]
+}
+
+// countRemaining returns a sentence on the failures that the patch leaves, or "".
+func (r Result) countRemaining() string {
+	left := r.RowsWith(Left)
+	count := map[fix.Answer]int{}
+	for _, row := range left {
+		count[row.ByDefault()]++
+	}
+	says := "It leaves " + sentences.Count(len(left), "related failure, which exists", "related failures, which exist") + " without it too."
+	them := [...]string{"", "it", "both", "all of them"}[min(len(left), 3)]
+	switch {
+	case left == nil:
+		return ""
+	case count[fix.Unknown] > 0:
+		return says
+	case count[fix.No] == 0:
+		return says + " Default settings have " + them + "."
+	case count[fix.Yes] == 0:
+		return says + " Default settings are not affected."
+	}
+	return says + " Default settings have " + strconv.Itoa(count[fix.Yes]) + " of them."
+}
+
+// Summary returns the headline and its details.
+func (r Result) Summary() fix.Sign {
+	sign := r.Headline()
+	sign.Says = strings.TrimSpace(sign.Says + " " + r.Details())
+	return sign
+}
+
+// CardLine returns the headline in a few words. The report must have a patch.
+func (r Result) CardLine() fix.Sign {
+	regressions := r.RowsWith(Regression)
+	switch {
+	case r.Standing == PartlyFixed:
+		return r.sign("Fixed only in some settings")
+	case r.Tone() == fix.Bad:
+		return r.sign("Not fixed")
+	case regressions != nil && r.Standing == BugFixed:
+		return r.sign("Fixed, but " + regressions[0].describeRegression())
+	case regressions != nil:
+		return r.sign("The patch " + regressions[0].describeRegression())
+	case r.Standing == NotReproduced:
+		return r.sign("No order searched has the bug, even unpatched")
+	case r.Standing == BugUndecided:
+		return r.sign("Search unfinished")
+	case r.IsUnfinished:
+		return r.sign("Fixed, but other searches are unfinished")
+	}
+	return r.sign("Fixed in every order searched")
+}
+
+// Warning returns what a run that the patch fixes would hide, to follow "In other runs,". It returns "" unless the
+// patch is amber or red.
+func (r Result) Warning() string {
+	regressions := r.RowsWith(Regression)
+	if r.Tone() == fix.Bad {
+		return sentences.Uncapitalize(r.Headline().Says)
+	}
+	if regressions == nil {
+		return ""
+	}
+	says := "the patch " + regressions[0].describeRegression() + "."
+	for _, row := range regressions[1:] {
+		says += " It also " + row.describeRegression() + "."
+	}
+	return sentences.Spell(r.Scenario, says)
+}

@@ -17,7 +17,7 @@ func versions() []engine.Option {
 		{
 			Key:    "add-always",
 			Title:  "always add the new OM",
-			Note:   "the proposed patch. The new OM is added to the snapshot provider, even if that was just created",
+			Note:   "the patch. The new OM is added to the snapshot provider, even if that was just created",
 			Closes: "every snapshot provider has all peers, so an OM can install a checkpoint from any leader",
 			Leaves: "an OM that started alone and runs other code. The patch on the others does not help it",
 		},

@@ -20,8 +20,8 @@ func TestStanding(t *testing.T) {
 			want:     "open at Ozone 0123abcd (2026-08-23)",
 		},
 		{
-			standing: engine.Standing{Commit: "0123abcd", Date: "2026-08-23", Later: "apache/ozone#1"},
-			want:     "open at Ozone 0123abcd (2026-08-23), fixed later by apache/ozone#1",
+			standing: engine.Standing{Commit: "0123abcd", Date: "2026-08-23", PullRequest: "1"},
+			want:     "open at Ozone 0123abcd (2026-08-23), with a fix in pull request 1",
 		},
 		{
 			standing: engine.Standing{Commit: "0123abcd", Date: "2026-10-01", Fixed: true, Release: "2.3.0", Unreleased: true},
@@ -48,8 +48,8 @@ func TestStanding(t *testing.T) {
 			want:     "open in Ozone (2026-08-23)",
 		},
 	} {
-		if got := c.standing.String(); got != c.want {
-			t.Errorf("Standing.String() = %q, want %q", got, c.want)
+		if got := c.standing.In("Ozone"); got != c.want {
+			t.Errorf("%+v is %q, want %q", c.standing, got, c.want)
 		}
 	}
 }

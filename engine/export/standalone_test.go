@@ -8,9 +8,11 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/answer"
+	"interleave/engine/explore/results"
 	"interleave/engine/recorded"
-	"interleave/engine/report/fix"
 	"interleave/engine/teach/notes"
+	"interleave/engine/verdict/patch"
 )
 
 // The reader of an export has no server, so each export must say by itself what it shows.
@@ -35,14 +37,10 @@ func wordsInSight(format, content string) string {
 func checkStandsAlone(t *testing.T, s *engine.Scenario, format, content string) {
 	t.Helper()
 	words := wordsInSight(format, content)
-	want := []string{"a model of"}
-	for _, statement := range fix.ParseAnswer(s.Answer) {
-		if statement.Topic == "caveat" {
-			want = append(want, statement.Says)
-		}
-	}
-	for _, f := range findings.Of(s) {
-		want = append(want, f.Sentence+" Evidence: "+f.Evidence())
+	result := patch.Of(s).Judge(results.FindInTable)
+	want := []string{"a model of", answer.Words(s.Answer, answer.Caveat), result.Summary().String()}
+	for _, f := range result.Findings {
+		want = append(want, f.Text())
 	}
 	for _, text := range want {
 		if !strings.Contains(words, text) {

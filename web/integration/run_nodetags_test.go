@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/report/fix"
+	"interleave/engine/answer"
 )
 
 func TestNodeTagsStandAlone(t *testing.T) {
@@ -27,7 +27,7 @@ func TestNodeTagsStandAlone(t *testing.T) {
 func TestEachTagNamesAChoice(t *testing.T) {
 	for _, s := range listed() {
 		known := tagLines(s)
-		for _, statement := range fix.ParseAnswer(s.Answer) {
+		for _, statement := range answer.Parse(s.Answer) {
 			for _, line := range statement.Lines {
 				if strings.HasPrefix(line, "tag ") && !slices.Contains(known, line) {
 					t.Errorf("%s: %q names no switch and choice", s.ID, line)

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/explore/results"
+	"interleave/engine/verdict/patch"
 )
 
 // lastLine returns the last line of a command's output, which scripts match.
@@ -48,7 +50,7 @@ func TestCheckListsFailuresOfCheckTable(t *testing.T) {
 }
 
 func TestCheckNamesFindingsOfPatch(t *testing.T) {
-	regression := findings.Of(engine.Find(testScenarios(), "hdds-17458"))[0].Sentence
+	regression := patch.Of(engine.Find(testScenarios(), "hdds-17458")).Judge(results.FindInTable).Findings[0].Sentence()
 	for _, c := range []struct {
 		args, last string
 		want       bool

@@ -224,7 +224,7 @@ func TestOnlyAModelThatChecksItsDataRecovers(t *testing.T) {
 
 func TestPictureWarnsOfAnotherOrder(t *testing.T) {
 	for link, want := range map[string]bool{"hdds-17458?v=om2.wait&p=report": true, "hdds-17458?p=patched": false} {
-		warnings := tell(nil, parse(t, link)).Warnings()
+		warnings := tell(nil, parse(t, link)).OtherRuns()
 		if got := strings.Contains(warnings[0].Title, "another one fails"); got != want {
 			t.Errorf("%s has the warnings %q; want the first to say that another one fails: %v", link, warnings, want)
 		}

@@ -9,6 +9,7 @@ import (
 	"interleave/engine/explore/results"
 	"interleave/engine/explore/rollout"
 	"interleave/engine/report/checktable"
+	"interleave/engine/report/fix"
 	"interleave/scenarios"
 )
 
@@ -37,7 +38,7 @@ func TestOnlyCompleteSearchesPass(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name   string
-		found  checktable.Found
+		found  fix.Found
 		passes bool
 	}{
 		{name: "complete", found: results.FindInTable, passes: true},
@@ -105,5 +106,19 @@ func TestMixedFailureMustBeNew(t *testing.T) {
 	table := tableOf("hdds-17458")
 	if f, ok := table.MixedFailure(table.Patch(), results.FindInTable); ok {
 		t.Errorf("the partial upgrade is blamed for %s", f.Property)
+	}
+}
+
+// Only the fully patched row is searched. That does not show that any node needs the patch.
+func TestNoNodeIsNeededWithoutAFailure(t *testing.T) {
+	table := tableOf("hdds-17458")
+	found := func(u engine.Setup) (explore.Result, bool) {
+		return explore.Result{}, u.Is("om1", "wait") && u.Is("om2", "wait")
+	}
+	if !table.Judge(table.Patched(), found).Passes() {
+		t.Fatal("the patched row does not pass")
+	}
+	if nodes, ok := table.Needed(found); ok {
+		t.Errorf("%q are said to need the patch, want no answer", nodes)
 	}
 }

@@ -12,6 +12,15 @@ type Budget struct {
 	// MenuOnly keeps the event's button pale, and offers the event only in its node's menu. Set it if a reader could
 	// take a live button for a way to change what has happened.
 	MenuOnly bool
+	// Again lets the main button raise the bound, where [Ending.UsedUp] says that it has stopped a run.
+	Again Again
+}
+
+// Again has the words for raising a [Budget] by one.
+type Again struct {
+	Label string // of the button: "Reconcile again"
+	Extra string // what a higher bound allows: "another reconcile"
+	Who   string // starts that in the real system: "an administrator"
 }
 
 // Refusals maps each event of m that one of s.Budgets forbids in a state to that bound. Its keys are indexes of

@@ -17,7 +17,7 @@ func hdds16810Report() *report {
 		scenario: hdds16810.Scenario(), fixes: []string{"cap", "cap-never"}, defaultLiveRuns: []string{"report", "patched", "patched-complete"},
 		skippedPresets: map[string]string{
 			"closed": scm, "over-claim": scm, "over-claim-adopt": "no hook has the rule of HDDS-16011",
-			"converges": "it ran only in the model",
+			"converges": "it ran only in the model", "patched-b-answered": "it ran only in the model",
 		},
 		isAlsoAutomatic: func(w *walker, e engine.EventInfo) bool { // The release has no such step, so it is left out of presets.
 			return e.Action == "raise" && w.setup.Is("d1", "release")

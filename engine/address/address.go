@@ -80,7 +80,7 @@ func (a Address) Then(e engine.Event) Address {
 	if a.Step < len(a.Schedule) && a.Schedule[a.Step] == e {
 		return a.At(a.Step + 1)
 	}
-	if a.Look.Found { // the run is now the reader's own
+	if a.Look.Found || a.Look.Continues != "" { // the run is now the reader's own
 		a.Look.Ending = false
 	}
 	path := append(a.Schedule[:a.Step:a.Step], e)
@@ -148,7 +148,10 @@ func (a Address) withoutStaleParts() Address {
 	a.Unknown = nil
 	a.Move = Move{}
 	a.Refitted = 0
-	a.Look.Found = a.Look.Found && a.Look.Ending
+	if !a.Look.Ending {
+		a.Look.Found = false
+		a.Look.Continues = ""
+	}
 	a.Sized = false
 	a.Length = 0
 	a.Lost = ""

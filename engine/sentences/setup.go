@@ -39,7 +39,7 @@ func SetupVersions(setup engine.Setup) string {
 	if changes == nil {
 		return versions
 	}
-	if _, isUniform := commonVersion(setup); isUniform {
+	if _, isUniformFix := commonVersion(setup); isUniformFix {
 		return "with “" + FixName(setup) + "”"
 	}
 	return versions + ", with “" + strings.Join(changes, " + ") + "”"
@@ -65,9 +65,9 @@ func FurtherChanges(setup, smaller engine.Setup) string {
 	return strings.Join(slices.DeleteFunc(followUpChanges(setup), func(title string) bool { return slices.Contains(shared, title) }), " + ")
 }
 
-// commonVersion returns the version of the first node that is not unpatched, or else the unpatched version. isUniform
-// reports whether all nodes run it.
-func commonVersion(setup engine.Setup) (version engine.Option, isUniform bool) {
+// commonVersion returns the version of the first node that is not unpatched, or else the unpatched version. isUniformFix
+// reports whether it is a fix, and all nodes run it.
+func commonVersion(setup engine.Setup) (version engine.Option, isUniformFix bool) {
 	keys := map[string]bool{}
 	hasFix := false
 	for _, sw := range setup.Scenario().Switches {
@@ -81,7 +81,7 @@ func commonVersion(setup engine.Setup) (version engine.Option, isUniform bool) {
 			hasFix = chosen.Key != sw.Choices[0].Key
 		}
 	}
-	return version, len(keys) == 1
+	return version, hasFix && len(keys) == 1
 }
 
 // followUpChanges returns the titles of a setup's choices that are no versions, and that a follow-up in answer.txt sets.
@@ -166,9 +166,11 @@ func VersionsTitle(setup engine.Setup) string {
 	return words
 }
 
-// isPatchVersion reports whether a version is one that the patched setup gives to a component.
+// isPatchVersion reports whether a version is one that the patched setup gives to a component, in place of the unpatched one.
 func isPatchVersion(patched engine.Setup, version string) bool {
-	return slices.ContainsFunc(patched.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && patched.Is(sw.Key, version) })
+	return slices.ContainsFunc(patched.Scenario().Switches, func(sw engine.Switch) bool {
+		return sw.Version && patched.Is(sw.Key, version) && version != sw.Choices[0].Key
+	})
 }
 
 // JoinWithAnd lists names as a sentence does: "om1, om2 and om3".

@@ -244,7 +244,7 @@ func TestFailingCloseIsMarked(t *testing.T) {
 // all is the whole environment.
 const all = "commands=2 failures=2 scm=on spare=on damage=on scanner=on "
 
-// "See a run that converges" leads from the ticket's container to one in which a BCSID means something else.
+// The preset "converges" has a container in which a BCSID means something else than in the ticket's.
 func TestOtherContainerIsIntroduced(t *testing.T) {
 	for _, test := range []struct {
 		preset string

@@ -96,14 +96,12 @@ func testWhatPlaySays(t *testing.T, bugs int) {
 		failure := attributeOf(open(link), "view", "data-step")
 		failed := transcribePlay(t, open, &out, start, failure)
 		ended := transcribePlay(t, open, &out, open(hrefOf(failed, "with-patch")), attributeOf(failed, "with-patch", "data-plays-to"))
-		if converging := hrefOf(ended, "converging-run"); converging != "" { // it is the only way on from there
+		for has(ended, ".sequel[data-plays-to]") { // it is the only way on from there
 			if has(ended, "#try-it, #next-bug") {
-				t.Errorf("at the patched end of %s, other ways on compete with the run that converges", link)
+				t.Errorf("after the patched end of %s, other ways on compete with the main button", link)
 			}
-			ended = open(converging)
-			for hrefOf(ended, "go-forward") != "" {
-				ended = open(hrefOf(ended, "go-forward"))
-			}
+			sequel := find(ended, ".sequel")
+			ended = transcribePlay(t, open, &out, open(sequel.attr("href")), sequel.attr("data-plays-to"))
 		}
 		fmt.Fprintf(&out, "try it: %s\ncheck it: %s\n", hrefOf(ended, "try-it"), hrefOf(ended, "every-order"))
 		link = strings.TrimSuffix(hrefOf(ended, "next-bug"), "#watch")
@@ -164,21 +162,6 @@ func TestOneClickShowsTheBucketComingBack(t *testing.T) {
 	for _, link := range []string{"/s/hdds-17458?k=14&p=report", "/s/hdds-17458?p=naive", "/s/hdds-16810?k=12&p=report"} {
 		if has(read(t, link), "#consequence") {
 			t.Errorf("%s has a link to a consequence, want none", link)
-		}
-	}
-}
-
-func TestLimitOffersItsFollowUp(t *testing.T) {
-	failed := read(t, "/s/hdds-17579?p=limit")
-	href := hrefOf(failed, "follow-up")
-	from := attributeOf(failed, "follow-up", "data-plays-from")
-	to := attributeOf(failed, "follow-up", "data-plays-to")
-	if !strings.Contains(href, "om2.term-check-laf-reject") || from != "10" || to != "19" {
-		t.Errorf("the button plays %q from step %s to %s, want om2.term-check-laf-reject from 10 to 19", href, from, to)
-	}
-	for _, link := range []string{"/s/hdds-17579?k=12&p=limit", "/s/hdds-17579?p=limit-no-hint", "/s/hdds-17579?p=linearizable-laf"} {
-		if has(read(t, link), "#follow-up") {
-			t.Errorf("%s has a link to a follow-up, want none", link)
 		}
 	}
 }

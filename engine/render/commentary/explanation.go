@@ -53,7 +53,7 @@ func (n Commentary) explain() *explanation {
 	case isOver && n.showsFix() && !n.hasOtherVersion():
 		return &explanation{patchTitle: "What the patch did", patch: n.Result.Summarize(n.Step).Patch, hasDiff: true, failure: -1}
 	}
-	return nil
+	return n.explainFollowUp()
 }
 
 // FailureStep returns the step of the failure that the story explains, or -1. That is the latest failure that the
@@ -138,6 +138,9 @@ func (n Commentary) originBy(whose string) (text string) {
 	preset := s.Presets[i]
 	if setup, _, _ := s.Preset(preset.Name); setup == f.Setup && !preset.IsReport() && preset.Title != "" {
 		text = n.capitalize(preset.Title) + ". "
+	}
+	if at := n.Result.At; at.Look.Continues != "" && at.Preset == "" {
+		text += "Some steps have changed places, as these versions require. "
 	}
 	if preset.Ours {
 		text += "This run is " + whose + ", and not a schedule of the ticket."

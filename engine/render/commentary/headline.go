@@ -71,8 +71,8 @@ func (n Commentary) Headline(drawn scene.Scene) Headline {
 	case n.failsAt(step):
 		h.IsWin = n.IsOwn && n.saved == nil && n.reproduction() != ""
 		leadWith(h.Line, cmp.Or(n.reproduction(), n.Result.Summarize(step).Impact, h.Text+"."))
-	case f.At(step) == analysis.Failed && n.showsConsequence():
-		leadWith(n.consequence().Title, h.Line)
+	case f.At(step) == analysis.Failed && n.consequence() != "":
+		leadWith(n.consequence(), h.Line)
 	case f.At(step) == analysis.Failed && n.isAtEnd():
 		leadWith(h.Line, h.Text+".")
 	case n.announcesConvergence():

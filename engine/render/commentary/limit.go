@@ -27,8 +27,11 @@ func (note PatchNote) String() string {
 func (n Commentary) judgePatch() patch.Result { return patch.Of(n.scenario()).Judge(n.Result.Searched) }
 
 // patchNote returns the note of the step. The end of a patched run says why the patch is not green, if it is amber or
-// red. Otherwise a run with a ✓ names the failure that belongs to its settings, from the step of the unpatched failure on.
+// red. With a follow-up, it names what that leaves. Otherwise a run with a ✓ names the failure that belongs to its settings, from the step of the unpatched failure on.
 func (n Commentary) patchNote() PatchNote {
+	if grid, column, ok := n.finishedFollowUp(); ok {
+		return PatchNote{Hint: grid.Remaining(column)}
+	}
 	if n.isFinale() && !n.hasOtherVersion() {
 		result := n.judgePatch()
 		if warning := result.Warning(); warning != "" {

@@ -56,23 +56,16 @@ func (n Commentary) PatchOpening(first int) string {
 	return opening
 }
 
-// consequencePreset names the preset that continues past the ticket's failure, until a user sees its effect.
-// Package headline uses the same name for the button that leads to that preset.
-const consequencePreset = "visible-again"
-
-func (n Commentary) consequence() engine.Preset {
-	for _, preset := range n.scenario().Presets {
-		if preset.Name == consequencePreset {
-			return preset
-		}
-	}
-	return engine.Preset{}
-}
-
-// showsConsequence reports whether the step is the last step of consequencePreset, in that preset's own setup.
-func (n Commentary) showsConsequence() bool {
+// consequence returns the title of the preset that continues the ticket's failure until a client notices it. It returns
+// "" unless the step is the last one of that preset, in the preset's own setup.
+func (n Commentary) consequence() string {
 	at := n.Result.At
-	setup, events, err := n.scenario().Preset(consequencePreset)
-	isThatRun := err == nil && at.Preset == consequencePreset && at.Setup == setup
-	return isThatRun && n.Step == len(events)
+	preset, ok := n.scenario().Offered(engine.AtTicketFailure)
+	if !ok || at.Preset != preset.Name {
+		return ""
+	}
+	if setup, events, _ := n.scenario().Preset(preset.Name); at.Setup != setup || n.Step != len(events) {
+		return ""
+	}
+	return preset.Title
 }

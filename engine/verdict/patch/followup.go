@@ -81,8 +81,8 @@ func (p *Plan) closingRun(row Row, column rollout.Column) (none address.Address)
 // unless that run fails with the patch, and passes with the follow-up.
 func (p *Plan) replayFollowUp(statement answer.Statement) (run address.Address, err error) {
 	s := p.scenario
-	if line := statement.UnknownLine("preset", "set", "then", "headline"); line != "" {
-		return run, fmt.Errorf("%q is none of preset, set, then and headline with its value", line)
+	if line := statement.UnknownLine("preset", "set", "then", "headline", "short"); line != "" {
+		return run, fmt.Errorf("%q is none of preset, set, then, headline and short with its value", line)
 	}
 	preset, ok := rollout.PresetOf(s, statement)
 	if !ok {
@@ -112,17 +112,4 @@ func (p *Plan) adjustRun(preset engine.Preset, statement answer.Statement) (engi
 		err = fmt.Errorf("no event is called %s", engine.Quote(unknown[0]))
 	}
 	return setup, slices.Concat(events, more), err
-}
-
-// FollowUpRun returns the run that answer.txt declares for a preset with a follow-up, if it has one.
-func (p *Plan) FollowUpRun(preset string) (run address.Address, ok bool) {
-	for _, statement := range p.statements {
-		if statement.Topic != answer.FollowUp || statement.Value("preset") != preset {
-			continue
-		}
-		if run, err := p.replayFollowUp(statement); err == nil {
-			return run, true
-		}
-	}
-	return run, false
 }

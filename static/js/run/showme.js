@@ -1,5 +1,6 @@
 // Links that play a way, such as "Show me" and "Now with the patch". While the page stays on
 // that way, it offers a link back to where the reader was.
+import { recall, remember } from "../base/page.js";
 import { showOpening } from "../play/caption.js";
 import { navigate, shownPage } from "../navigation/navigation.js";
 import { allowsMotion } from "../play/player.js";
@@ -15,8 +16,17 @@ import { undoAddress } from "./undo.js";
  * @property {string} [opening] says why the page has gone there
  */
 
-/** @type {Detour | null} */
-let detour = null;
+const storageKey = "viz.detours";
+const maxDetours = 8;
+
+/**
+ * The ways that were played in this tab, the latest first. They survive a reload, and Undo leads back through all of them.
+ * @type {Detour[]}
+ */
+let detours = [recall(storageKey, "sessionStorage") ?? []].flat();
+
+/** @type {Detour | null} the way that this page has begun to play */
+let played = null;
 
 const droppedNote = /&dropped=\d+/; // only the first step of a way has it
 
@@ -40,7 +50,9 @@ export function playLinkedWay(link, failureAddress) {
   const plays = +playsTo > +playsFrom && allowsMotion();
   const url = plays ? withStep(failureAddress, +playsFrom) + (failureAddress.match(droppedNote) ?? "") : failureAddress;
   navigate({ url, kind: "page", history: "push" });
-  detour = { back: shownPage().run, way, start: failureAddress, opening };
+  played = { back: shownPage().run, way, start: failureAddress, opening };
+  detours = [played, ...detours].slice(0, maxDetours);
+  remember(storageKey, detours, "sessionStorage");
   if (plays) playTo(+playsTo, opening, "unseen" in link.dataset);
   return true;
 }
@@ -50,11 +62,11 @@ export function playLinkedWay(link, failureAddress) {
  * @param {string} here the address that is shown
  */
 export function offerWayBack(here) {
-  if (detour?.opening && here === detour.start) showOpening(detour.opening); // also with reduced motion
+  if (played?.opening && here === played.start) showOpening(played.opening); // also with reduced motion
   const link = document.getElementById("take-back");
   if (!(link instanceof HTMLAnchorElement)) return;
-  const isOnWay = here !== detour?.back && withoutStep(here) === detour?.way;
-  const back = undoAddress(here) || (isOnWay && detour?.back);
+  const detour = detours.find(({ back, way }) => here !== back && withoutStep(here) === way);
+  const back = undoAddress(here) || detour?.back;
   link.hidden = !back;
   if (back) link.setAttribute("href", back);
 }

@@ -56,7 +56,7 @@ func taskOfRun(r *steprun.Run) (engine.Posed, bool) {
 		}
 	}
 	preset := r.PresetName()
-	if preset == convergingPreset { // the reader reaches this preset from the ticket's patched run
+	if own, _ := r.MatchingPreset(); own.Offer.At == engine.AtDeadEnd || own.Offer.At == engine.AtStatedLimit { // the ticket's run leads there
 		return first, hasFirst
 	}
 	story, _ := places.PictureRun(r.Places(), s)

@@ -1,0 +1,125 @@
+package continuation
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/internal/carry"
+	"interleave/engine/verdict/patch"
+)
+
+// WithFollowUp replays a failing run with the smallest follow-up that helps. Check's searches must show that the
+// follow-up closes a failure of the same property, and fails nowhere that the patch passes. The replay must end well.
+//
+// There is no continuation if the patch alone would do.
+func WithFollowUp(source analysis.Source, run *analysis.ExtendedRun) Continuation {
+	plan := patch.Of(run.Setup.Scenario())
+	if run.Marks.Failure < 0 || !plan.HasFollowUps() || isCuredByPatch(source, run, plan) {
+		return Continuation{}
+	}
+	grid := plan.Compare(source.Searched)
+	for _, i := range grid.FollowUps() {
+		setup, isAllowed := grid.Columns[i].In(patch.Without(run.Setup))
+		if !isAllowed || setup == run.Setup || !grid.IsSafe(i) || !hasFailureOf(grid.Closed(i), run) {
+			continue
+		}
+		if c := replay(source, run, setup); c.IsSet() {
+			c.FollowUp = grid.Columns[i]
+			return c
+		}
+	}
+	return Continuation{}
+}
+
+// isCuredByPatch reports whether a run has neither the patch nor a follow-up, and passes with the patch.
+func isCuredByPatch(source analysis.Source, run *analysis.ExtendedRun, plan *patch.Plan) bool {
+	patched := patch.With(run.Setup)
+	if _, hasFollowUp := plan.FollowUpOf(run.Setup); hasFollowUp || patched == run.Setup {
+		return false
+	}
+	return source.Extend(patched, run.Schedule[:run.Own]).Marks.Failure < 0
+}
+
+// hasFailureOf reports whether one of the rows is about a property that a run violates at its failure.
+func hasFailureOf(rows []patch.Row, run *analysis.ExtendedRun) bool {
+	return slices.ContainsFunc(run.Trace.Steps[run.Marks.Failure].Verdicts, func(v engine.Verdict) bool {
+		return v.Outcome == engine.Broken && slices.ContainsFunc(rows, func(row patch.Row) bool { return row.HasProperty(v.Property) })
+	})
+}
+
+// replay returns the continuation of a run with other versions, or none unless it ends well. A client repeats a
+// request that these versions have refused, and a bound that stops the run is raised.
+func replay(source analysis.Source, run *analysis.ExtendedRun, setup engine.Setup) Continuation {
+	machine := source.Replay(setup, nil).Machine
+	own := run.Schedule[:run.Own]
+	f := source.Extend(setup, carry.Events(own, []engine.Machine{run.Trace.Machine}, machine))
+	isReordered := f.Marks.Unfit >= 0
+	if isReordered {
+		events, _ := carry.Postpone(source.Replay(run.Setup, own), machine)
+		f = source.Extend(setup, events)
+	}
+	f = withRetry(source, f, run)
+	var bound engine.Budget
+	for f.Stop == analysis.AtModelBound {
+		var canRaise bool
+		if f, bound, canRaise = raise(source, f); !canRaise {
+			return Continuation{}
+		}
+	}
+	if f.End != analysis.Well {
+		return Continuation{}
+	}
+	c := of(f)
+	c.Raised = bound
+	c.IsReordered = isReordered
+	c.Left, c.From = lastAlikeSteps(run, f.Trace)
+	return c
+}
+
+// withRetry lets a client ask again, if the failure of the original run was a wrong answer that f has refused to give.
+func withRetry(source analysis.Source, f, original *analysis.ExtendedRun) *analysis.ExtendedRun {
+	answer := original.Trace.Steps[original.Marks.Failure].Event
+	if original.Marks.Failure == 0 || original.Trace.Event(original.Marks.Failure).Group != engine.GroupClient {
+		return f
+	}
+	own := source.Replay(f.Setup, f.Schedule[:f.Own])
+	for _, step := range slices.Backward(own.Steps[1:]) {
+		if step.Event == answer && step.Happened() {
+			break
+		}
+		if step.Event == answer {
+			return source.Extend(f.Setup, slices.Concat(f.Schedule[:f.Own], carry.Retry(own, answer)))
+		}
+	}
+	return f
+}
+
+// lastAlikeSteps returns the last steps at which two runs look the same after equally many events, up to the failure
+// of the first. It ignores the cells that differ from the start, such as the counter of a bound.
+func lastAlikeSteps(failing *analysis.ExtendedRun, other engine.Trace) (ofFailing, ofOther int) {
+	own := failing.Trace
+	counters := engine.Diff(own.View(0), other.View(0))
+	isValue := func(c engine.Change) bool {
+		return !slices.ContainsFunc(counters, func(counter engine.Change) bool { return counter.Key == c.Key })
+	}
+	ownSteps := stepsTaken(own, failing.Marks.Failure)
+	otherSteps := stepsTaken(other, other.Len()-1) // the last step is left to play
+	for n := min(len(ownSteps), len(otherSteps)) - 1; n >= 0; n-- {
+		i, j := ownSteps[n], otherSteps[n]
+		if own.Steps[i].State == other.Steps[j].State || !slices.ContainsFunc(engine.Diff(own.View(i), other.View(j)), isValue) {
+			return i, j
+		}
+	}
+	return 0, 0
+}
+
+// stepsTaken returns the steps up to a last one whose events have happened.
+func stepsTaken(t engine.Trace, last int) (steps []int) {
+	for step := 1; step <= last; step++ {
+		if t.Steps[step].Happened() {
+			steps = append(steps, step)
+		}
+	}
+	return steps
+}

@@ -296,6 +296,24 @@ func TestPurgeOfSeveral(t *testing.T) {
 	}
 }
 
+// On master, SCM's line lists the targets before the peers. Only a change of the peers is a sign of HDDS-13086.
+func TestTargetsAreNotPeers(t *testing.T) {
+	const sent = "2026-03-01 12:00:01,000 INFO a.ReconcileContainerEventHandler: Reconcile container event triggered for container #1 with targets [%s] and peers [%s]\n"
+	for _, c := range []struct {
+		targets, peers string
+		want           symptom.Answer
+	}{
+		{targets: "a1", peers: "a1, b2", want: symptom.NoSign},
+		{targets: "a1, b2", peers: "a1, b2, c3", want: symptom.Maybe},
+	} {
+		log := fmt.Sprintf(sent, "a1, b2", "a1, b2") + fmt.Sprintf(sent, c.targets, c.peers)
+		lines := linesOf(t, reportOf("13086"), map[string]string{"scm.log": log})
+		if got := match.Diagnosis(lines).Answer; got != c.want {
+			t.Errorf("the targets %s and the peers %s give %s, want %s", c.targets, c.peers, got, c.want)
+		}
+	}
+}
+
 // TestPeerMoves checks that a peer with a new address is the same peer.
 func TestPeerMoves(t *testing.T) {
 	const sent = "2026-03-01 12:00:01,000 INFO a.ReconcileContainerEventHandler: Reconcile container event triggered for container #1 with peers [a1(h/10.0.0.1), %s]\n"

@@ -15,7 +15,10 @@ func symptoms() symptom.Guide {
 			Name:    "sent",
 			Loggers: "ReconcileContainerEventHandler",
 			Level:   "INFO",
-			Forms:   []string{"Reconcile container event triggered for container #{container} with peers {}"},
+			Forms: []string{
+				"Reconcile container event triggered for container #{container} with targets {} and peers {}",
+				"Reconcile container event triggered for container #{container} with peers {}", // up to release 2.2
+			},
 		},
 		{
 			Name:    "started",
@@ -49,10 +52,14 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	return symptom.Diagnosis{Answer: symptom.NoSign, Reason: "No container had two reconcile commands with different peers."}
 }
 
-// listedPeers returns the IDs of the datanodes that a line has in brackets, sorted. The host and the
+// listedPeers returns the IDs of the peers that a line has in brackets, sorted. The host and the
 // address behind an ID may change.
 func listedPeers(s symptom.Seen) []string {
-	_, list, _ := strings.Cut(s.Text, "[")
+	text := s.Text
+	if _, afterTargets, ok := strings.Cut(text, " and peers "); ok {
+		text = afterTargets
+	}
+	_, list, _ := strings.Cut(text, "[")
 	list, _, _ = strings.Cut(list, "]")
 	peers := strings.Split(list, ", ")
 	for i, peer := range peers {

@@ -73,7 +73,7 @@ func lastPeer(kind datanode.Kind) string {
 
 func logRequest(r *engine.Recorder) {
 	r.Message("scm", "d1", "reconcile c1")
-	r.Log("scm", engine.Info, "ReconcileContainerEventHandler", "Reconcile container event triggered for container #1 with peers …")
+	r.Log("scm", engine.Info, "ReconcileContainerEventHandler", "Reconcile container event triggered for container #1 with targets … and peers …")
 }
 
 func logMove(r *engine.Recorder) { r.Message("d3", "d4", "replica of c1") }

@@ -163,7 +163,7 @@ func logSent(i int8, c datanode.Command, r *engine.Recorder) {
 	r.Count(fmt.Sprintf("scm/accepted/c%d", c.Container), 1)
 	r.Message("scm", node, c.Said())
 	if !c.Kind.FromManager() {
-		const format = "Reconcile container event triggered for container #%d with peers …"
+		const format = "Reconcile container event triggered for container #%d with targets … and peers …"
 		r.Log("scm", engine.Info, "ReconcileContainerEventHandler", format, c.Container)
 		return
 	}

@@ -22,7 +22,7 @@ func TestAnchorsCheckout(t *testing.T) {
 	writeFiles(t, dir, minimalCheckout)
 	text := mustRun(t, exitViolated, "anchors", "hdds-17458", "--ozone", dir)
 	for _, want := range []string{
-		"→ OzoneManagerDoubleBuffer.pause\n    event pause\n    ozone 78d5650c313f hadoop-ozone/ozone-manager/src/main/java/org/apache/hadoop/ozone/om/ratis/OzoneManagerDoubleBuffer.java\n    changed since\n",
+		"→ OzoneManagerDoubleBuffer.pause\n    event pause\n    ozone 376c0bac6e58 hadoop-ozone/ozone-manager/src/main/java/org/apache/hadoop/ozone/om/ratis/OzoneManagerDoubleBuffer.java\n    changed since\n",
 		"✕ OzoneManagerDoubleBuffer.unpause\n", "1 changed since, ", " gone, ", " not looked up\n",
 	} {
 		if !strings.Contains(text, want) {

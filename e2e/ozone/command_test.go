@@ -8,31 +8,40 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"interleave/engine/report/compared"
 )
 
 func TestOptions(t *testing.T) {
 	jars := []string{"/a.jar"}
-	for _, c := range []struct {
+	const commit = "376c0bac"
+	pull := compared.Change{ID: "12383", Commit: "8701d271"}
+	for name, c := range map[string]struct {
 		o           options
 		command, id string
 		isValid     bool
 	}{
-		{options{}, "record", "hdds-16810", true},
-		{options{}, "live", "hdds-1", false},
-		{options{jars: jars}, "live", "hdds-17458", true},
-		{options{jars: jars, hasOwnPatch: true}, "live", "hdds-16810", true},
-		{options{jars: jars, commit: "78d5650c"}, "record", "hdds-16810", true},
-		{options{jars: jars, commit: "78d5650c"}, "record", "hdds-17458", false},
-		{options{jars: jars, commit: "78d5650c", hasOwnPatch: true}, "record", "hdds-16810", false},
-		{options{jars: jars, commit: "master"}, "record", "hdds-16810", false},
-		{options{jars: jars}, "record", "hdds-16810", false},
-		{options{commit: "78d5650c"}, "record", "hdds-16810", false},
-		{options{hasOwnPatch: true}, "live", "hdds-16810", false},
+		"the release":               {options{}, "record", "hdds-16810", true},
+		"an unknown report":         {options{}, "live", "hdds-1", false},
+		"any jars, live":            {options{jars: jars}, "live", "hdds-17579", true},
+		"any patch, live":           {options{jars: jars, hasOwnPatch: true}, "live", "hdds-16810", true},
+		"master":                    {options{jars: jars, commit: commit}, "record", "hdds-17458", true},
+		"a merged fix":              {options{jars: jars, commit: commit, hasOwnPatch: true}, "record", "hdds-17579", true},
+		"a pull request":            {options{jars: jars, commit: commit, change: pull, hasOwnPatch: true}, "record", "hdds-16832", true},
+		"a pull request with hooks": {options{jars: jars, commit: commit, change: pull}, "record", "hdds-16832", false},
+		"an unnamed pull request":   {options{jars: jars, commit: commit, hasOwnPatch: true}, "record", "hdds-16832", false},
+		"another report's change":   {options{jars: jars, commit: commit, change: pull, hasOwnPatch: true}, "record", "hdds-17579", false},
+		"a change without a commit": {options{jars: jars, commit: commit, change: compared.Change{ID: "12383"}, hasOwnPatch: true}, "record", "hdds-16832", false},
+		"an unnamed revert":         {options{jars: jars, commit: commit}, "record", "hdds-17579", false},
+		"a patch without real code": {options{jars: jars, commit: commit, hasOwnPatch: true}, "record", "hdds-16810", false},
+		"a branch as the commit":    {options{jars: jars, commit: "master"}, "record", "hdds-16810", false},
+		"no commit":                 {options{jars: jars}, "record", "hdds-16810", false},
+		"a commit without jars":     {options{commit: commit}, "record", "hdds-16810", false},
+		"a patch without jars":      {options{hasOwnPatch: true}, "live", "hdds-16810", false},
 	} {
 		if err := c.o.validate(c.command, []string{c.id}); (err == nil) != c.isValid {
-			t.Errorf("%s %s with %+v: %v, want valid %v", c.command, c.id, c.o, err, c.isValid)
+			t.Errorf("%s: got the error %v, want valid %v", name, err, c.isValid)
 		}
 	}
 }
@@ -58,19 +67,32 @@ func TestFindJars(t *testing.T) {
 
 // TestSuitesFitTheJars checks that record leaves a recording alone if it lacks its jars.
 func TestSuitesFitTheJars(t *testing.T) {
-	for hasJars, want := range map[bool][]string{false: {"hdds-16810"}, true: {"hdds-16810-master", "hdds-16810-master-patched"}} {
+	jars := []string{"/a.jar"}
+	for _, c := range []struct {
+		report *report
+		o      options
+		want   []string
+	}{
+		{hdds16810Report(), options{}, []string{"hdds-16810"}},
+		{hdds16810Report(), options{jars: jars}, []string{"hdds-16810-master", "hdds-16810-master-patched"}},
+		{hdds16804Report(), options{}, []string{"hdds-16804", "hdds-16804-patched"}},
+		{hdds16804Report(), options{jars: jars}, []string{"hdds-16804", "hdds-16804-patched"}},
+		{hdds16832Report(), options{jars: jars}, []string{"hdds-16832-master"}},
+		{hdds17579Report(), options{jars: jars, hasOwnPatch: true}, []string{"hdds-17579-master-patched"}},
+		{hdds17579Report(), options{jars: jars, hasOwnPatch: true, change: compared.Change{ID: "12421"}}, []string{"hdds-17579-lease-fix"}},
+	} {
 		var got []string
-		for _, s := range hdds16810Report().suitesFor(hasJars) {
+		for _, s := range c.report.suitesFor(c.o) {
 			got = append(got, s.name())
 		}
-		if !slices.Equal(got, want) {
-			t.Errorf("with jars %v the suites are %q, want %q", hasJars, got, want)
+		if !slices.Equal(got, c.want) {
+			t.Errorf("with %+v the suites are %q, want %q", c.o, got, c.want)
 		}
 	}
 }
 
 func TestOwnPatchTakesPatchedRuns(t *testing.T) {
-	s := hdds16810Report().suites[2]
+	s := mustFindSuite(t, "hdds-16810-master-patched")
 	rec := mustLoad(t, s)
 	for name, want := range map[string]bool{"patched": true, "missing": true, "mixed": false, "never": false} {
 		if n, ok := rec.findRun(name); !ok || (options{hasOwnPatch: true}).selectsForLive(s, n) != want {
@@ -81,43 +103,69 @@ func TestOwnPatchTakesPatchedRuns(t *testing.T) {
 
 func TestFailedRunLosesItsRecording(t *testing.T) {
 	plan := []run{{name: "passed"}, {name: "failed"}, {name: "other"}}
-	seen := recording{"2.2.0", []run{{name: "passed", setup: "new"}}}
-	for version, want := range map[string][]run{"2.2.0": {seen.runs[0], plan[2]}, "2.1.0": seen.runs} {
-		got := mergeRecordings(plan, seen, recording{version, plan}, func(n run) bool { return n.name != "other" })
+	seen := recording{[]compared.Build{{Release: "2.2.0"}}, []run{{name: "passed", setup: "new"}}}
+	for release, want := range map[string][]run{"2.2.0": {seen.runs[0], plan[2]}, "2.1.0": seen.runs} {
+		earlier := recording{[]compared.Build{{Release: release}}, plan}
+		got := mergeRecordings(plan, seen, earlier, func(n run) bool { return n.name != "other" })
 		if diff := cmp.Diff(want, got.runs, cmp.AllowUnexported(run{})); diff != "" {
-			t.Errorf("after a recording of %s, runs mismatch (-want +got):\n%s", version, diff)
+			t.Errorf("after a recording of %s, runs mismatch (-want +got):\n%s", release, diff)
+		}
+	}
+}
+
+// A recording names an earlier build only as long as all its runs are those that the build gave.
+func TestRecordingNamesEachBuildThatGaveIt(t *testing.T) {
+	const (
+		release = "build\trelease\trelease=2.2.0\n"
+		master  = "build\tmaster\tcommit=376c0bac\n"
+		one     = "run\tr\t\na1\tx=1\n"
+		two     = "run\tr\t\na1\tx=2\n"
+	)
+	for _, c := range []struct{ name, earlier, seen, want string }{
+		{name: "master agrees", earlier: release + one, seen: master + one, want: "master and release"},
+		{name: "the release agrees", earlier: master + one, seen: release + one, want: "master and release"},
+		{name: "master agrees again", earlier: master + release + one, seen: master + one, want: "master and release"},
+		{name: "master differs", earlier: release + one, seen: master + two, want: "master"},
+		{name: "master differs now", earlier: master + release + one, seen: master + two, want: "master"},
+	} {
+		got := mergeRecordings([]run{{name: "r"}}, mustParse(t, c.seen), mustParse(t, c.earlier), func(run) bool { return true })
+		if got.buildNames() != c.want {
+			t.Errorf("%s: the recording names %q, want %q", c.name, got.buildNames(), c.want)
 		}
 	}
 }
 
 // TestOutcomes checks what the page is told about some presets.
 func TestOutcomes(t *testing.T) {
-	const release, master = "Ozone 2.2.0", "Ozone master"
 	limitChange := hdds17579Report().standIns[0].change
 	for _, c := range []struct {
-		report *report
-		suite  int
-		preset string
-		want   []compared.Run
+		suite, preset string
+		want          []compared.Run
 	}{
-		{hdds17458Report(), 0, "report", []compared.Run{{Build: release, Reproduced: true}}},
-		{hdds17458Report(), 1, "report", []compared.Run{{Build: release, Patched: true, Fixed: true}}},
-		{hdds17458Report(), 0, "install", nil},
-		{hdds16832Report(), 0, "control-min-commit", []compared.Run{{Build: release}}}, // a known difference
-		{hdds17579Report(), 1, "limit", []compared.Run{{Build: release, Patched: true, Reproduced: true, Change: limitChange}}},
-		{hdds16810Report(), 0, "report", nil}, // The release has other code.
-		{hdds16810Report(), 2, "missing", []compared.Run{{Build: master, Patched: true, Reproduced: true}}},
+		{"hdds-17458", "report", []compared.Run{{Reproduced: true}}},
+		{"hdds-17458-master", "report", []compared.Run{{Reproduced: true}}}, // despite a known difference
+		{"hdds-17458-patched", "report", []compared.Run{{Patched: true, Fixed: true}}},
+		{"hdds-17458", "install", nil},
+		{"hdds-16832", "control-min-commit", []compared.Run{{}}}, // a known difference
+		{"hdds-16832-master", "control-min-commit", []compared.Run{{}}},
+		{"hdds-17579", "linearizable", []compared.Run{{}}},
+		{"hdds-17579-master", "linearizable", []compared.Run{{Reproduced: true}}},
+		{"hdds-17579-master-patched", "linearizable", []compared.Run{{Patched: true, IsRealFix: true, Fixed: true}}},
+		{"hdds-17579-patched", "limit", []compared.Run{{Patched: true, Reproduced: true, Change: limitChange}}},
+		{"hdds-17579-master-patched", "limit", []compared.Run{{Patched: true, IsRealFix: true, Reproduced: true}}},
+		{"hdds-16810", "report", nil}, // The release has other code.
+		{"hdds-16810-master-patched", "missing", []compared.Run{{Patched: true, Reproduced: true}}},
 	} {
-		s := c.report.suites[c.suite]
+		s := mustFindSuite(t, c.suite)
 		rec := mustLoad(t, s)
 		rec.runs = slices.DeleteFunc(rec.runs, func(n run) bool { return !strings.HasPrefix(n.name, c.preset) })
-		rec.version, _, _ = strings.Cut(rec.version, " ")
 		for i := range c.want {
 			c.want[i].Preset = c.preset
+			c.want[i].Build = rec.buildNames()
 		}
-		got := compared.Comparison{Runs: s.presetOutcomes(rec, mustCompare(t, c.report, rec, unchangedMachine))}.Of(c.preset)
-		if !slices.Equal(got, c.want) {
-			t.Errorf("%s says of %s: %+v, want %+v", s.name(), c.preset, got, c.want)
+		got := compared.Comparison{Runs: s.presetOutcomes(rec, mustCompare(t, s, rec, unchangedMachine))}.Of(c.preset)
+		if diff := cmp.Diff(c.want, got, cmpopts.EquateEmpty()); diff != "" {
+			t.Errorf("%s says of %s (-want +got):\n%s", c.suite, c.preset, diff)
 		}
 	}
 }

@@ -14,6 +14,10 @@ import (
 // can happen.
 const canHappenKey = "can happen"
 
+// automaticKey is the key of a difference in which the model takes other events by itself than the recorded step has.
+// Those events were planned and not observed, so only the values of the step show what Ozone did.
+const automaticKey = "automatic events"
+
 // difference is a value that Ozone and the model disagree on.
 type difference struct {
 	run               run // up to the step with the difference
@@ -34,6 +38,8 @@ type knownDifference struct {
 	// reason says what Ozone does and the model does not, in a sentence for the report's page.
 	reason  string
 	matches func(d difference) bool
+	// isOnlyOnMaster is true if the release agrees with the model.
+	isOnlyOnMaster bool
 	// isTemporary reports whether Ozone and the model will agree again. If not, or if it is nil, the rest of
 	// the run is not compared.
 	isTemporary func(d difference) bool
@@ -52,10 +58,10 @@ type comparison struct {
 
 // compareRecording replays a recording on the machines that build returns for its setups, and
 // compares the values after each step.
-func (r *report) compareRecording(rec recording, build func(engine.Setup) (engine.Machine, error)) (comparison, error) {
+func (s *suite) compareRecording(rec recording, build func(engine.Setup) (engine.Machine, error)) (comparison, error) {
 	total := comparison{changed: map[string]bool{}, known: map[string]int{}, diverged: map[string]bool{}}
 	for _, seen := range rec.runs {
-		u, err := r.scenario.Setup(seen.setup)
+		u, err := s.scenario.Setup(seen.setup)
 		if err != nil {
 			return total, err
 		}
@@ -63,30 +69,30 @@ func (r *report) compareRecording(rec recording, build func(engine.Setup) (engin
 		if err != nil {
 			return total, err
 		}
-		r.compareRun(seen, newWalkerOnMachine(r, u, m), &total)
+		s.compareRun(seen, newWalkerOnMachine(s.report, u, m), &total)
 	}
 	return total, nil
 }
 
 // compareRun compares one recorded run with the model, and adds the findings to total. It stops
 // where the two diverge.
-func (r *report) compareRun(seen run, model *walker, total *comparison) {
+func (s *suite) compareRun(seen run, model *walker, total *comparison) {
 	met := map[string]bool{}
 	valuesBefore := total.values
 	before := model.driverCells()
 	for i := range seen.steps {
 		haveParted := false
 		var differences []difference
-		differences, before = r.compareStep(run{seen.name, seen.setup, seen.steps[:i+1]}, model, before, total)
+		differences, before = compareStep(run{seen.name, seen.setup, seen.steps[:i+1]}, model, before, total)
 		for _, d := range differences {
-			k := slices.IndexFunc(r.known, func(k knownDifference) bool { return k.matches(d) })
+			k := slices.IndexFunc(s.known, func(k knownDifference) bool { return s.mayHave(k) && k.matches(d) })
 			if k < 0 {
 				total.unknown = append(total.unknown, d)
 			} else {
-				met[r.known[k].reason] = true
+				met[s.known[k].reason] = true
 			}
 			if !haveParted {
-				isTemporary := k >= 0 && r.known[k].isTemporary != nil && r.known[k].isTemporary(d)
+				isTemporary := k >= 0 && s.known[k].isTemporary != nil && s.known[k].isTemporary(d)
 				haveParted = !isTemporary
 			}
 		}
@@ -103,11 +109,15 @@ func (r *report) compareRun(seen run, model *walker, total *comparison) {
 	}
 }
 
-// compareStep applies the last step of seen to the model, and compares the result with Ozone's. before holds
-// the model's cells before that step. It returns the differences, and the model's cells after the step.
-func (r *report) compareStep(seen run, model *walker, before cells, total *comparison) ([]difference, cells) {
+// mayHave reports whether a known difference can occur on all builds of the suite.
+func (s *suite) mayHave(k knownDifference) bool { return !k.isOnlyOnMaster || s.code == onMaster }
+
+// compareStep applies the first event of the last step of seen to the model, followed by the model's own automatic
+// events, and compares the result with Ozone's. before holds the model's cells before that step.
+// It returns the differences, and the model's cells after the step.
+func compareStep(seen run, model *walker, before cells, total *comparison) ([]difference, cells) {
 	s := seen.steps[len(seen.steps)-1]
-	happened := model.applyStep(s.codes)
+	taken, happened := model.takeStep(s.codes[0])
 	d := difference{run: seen, setup: model.setup, action: model.mustFindEvent(s.codes[0]).Action, cells: model.driverCells()}
 	if happened == s.isRefused {
 		d.key = canHappenKey
@@ -116,6 +126,12 @@ func (r *report) compareStep(seen run, model *walker, before cells, total *compa
 		return []difference{d}, d.cells
 	}
 	var all []difference
+	if !slices.Equal(taken, s.codes) {
+		d.key = automaticKey
+		d.ozone = strings.Join(s.codes[1:], ".")
+		d.model = strings.Join(taken[1:], ".")
+		all = append(all, d)
+	}
 	for _, key := range slices.Sorted(maps.Keys(s.cells)) {
 		d.key = key
 		d.ozone = s.cells[key]

@@ -24,7 +24,6 @@ type driver struct {
 	in           io.Writer
 	out          *json.Decoder
 	folder       string   // for its data and its standard error
-	version      string   // of Ozone: a release, or a commit of master
 	unfiredHooks []string // the hooks that have not fired
 }
 
@@ -40,38 +39,41 @@ type driverReply struct {
 	Error    string
 }
 
-func startDriver(ctx context.Context, id string, o options) (*driver, error) {
+// readClassPath returns the class path of the drivers: their classes, the given jars, and the jars of the release.
+// With -commit it leaves out the release's Ozone and Ratis, so that a recording has only the code that it names.
+func readClassPath(o options) (string, error) {
 	target, err := filepath.Abs(filepath.Join(ozoneDir, "target"))
 	if err != nil {
-		return nil, err
+		return "", err
 	}
-	jars, err := os.ReadFile(filepath.Join(target, "classpath.txt"))
+	text, err := os.ReadFile(filepath.Join(target, "classpath.txt"))
 	if err != nil {
-		return nil, err
+		return "", err
 	}
-	agent := regexp.MustCompile(`[^:]*/byte-buddy-agent-[^/]*\.jar`).Find(jars)
-	version := regexp.MustCompile(`/ozone-manager-([^/]*)\.jar`).FindSubmatch(jars)
-	if agent == nil || version == nil {
-		return nil, errors.New("the class path lacks Ozone or Byte Buddy's agent")
-	}
-	d := &driver{version: string(version[1])}
+	release := strings.Split(strings.TrimSpace(string(text)), ":")
 	if o.commit != "" {
-		d.version = "master " + o.commit
-	} else if o.jars != nil {
-		d.version += " behind the given jars"
+		release = slices.DeleteFunc(release, regexp.MustCompile(`/org/apache/(ozone|ratis)/`).MatchString)
 	}
-	classPath := slices.Concat([]string{filepath.Join(target, "classes")}, o.jars, []string{strings.TrimSpace(string(jars))})
+	return strings.Join(slices.Concat([]string{filepath.Join(target, "classes")}, o.jars, release), ":"), nil
+}
+
+func startDriver(ctx context.Context, id, classPath string, o options) (d *driver, err error) {
+	agent := regexp.MustCompile(`[^:]*/byte-buddy-agent-[^/]*\.jar`).FindString(classPath)
+	if agent == "" {
+		return nil, errors.New("the class path lacks Byte Buddy's agent")
+	}
+	d = &driver{}
 	if d.folder, err = os.MkdirTemp("", "ozone-"); err != nil {
 		return nil, err
 	}
 	args := []string{
-		"-Xmx3g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-javaagent:" + string(agent), "-Djava.io.tmpdir=" + d.folder,
+		"-Xmx3g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-javaagent:" + agent, "-Djava.io.tmpdir=" + d.folder,
 		"-Dlog4j2.level=OFF", "-Djava.net.preferIPv4Stack=true", fmt.Sprint("-DownPatch=", o.hasOwnPatch),
 		"-Dorg.apache.ratis.thirdparty.io.netty.transport.noNative=true", // Native sockets would pass the hook that binds to loopback.
 		"--add-opens=java.base/java.lang=ALL-UNNAMED",
 		"--add-opens=java.base/java.nio=ALL-UNNAMED",
 		"--add-opens=java.base/java.util.concurrent=ALL-UNNAMED",
-		"-cp", strings.Join(classPath, ":"), "interleave.ozone.Main", id, d.folder,
+		"-cp", classPath, "interleave.ozone.Main", id, d.folder,
 	}
 	if o.logs != "" {
 		logs, err := filepath.Abs(o.logs)
@@ -155,7 +157,7 @@ func (d *driver) executeRun(s *suite, planned run) (run, error) {
 	}
 	model := newWalker(s.report, setup)
 	for i, next := range planned.steps {
-		model.applyStep(next.codes)
+		model.takeStep(next.codes[0])
 		next, err = d.executeStep(model, next)
 		isFirstOrLast := i == 0 || i == len(planned.steps)-1
 		if err == nil && (isFirstOrLast || s.startsServers) {

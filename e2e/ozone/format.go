@@ -41,7 +41,10 @@ func runLabel(r compared.Run) string {
 	case r.Fixed:
 		outcome = "Fixed"
 	}
-	if r.Patched {
+	switch {
+	case r.IsRealFix:
+		code = "with the real fix"
+	case r.Patched:
 		code = "patched"
 	}
 	return outcome + " on " + r.Build + ", " + code
@@ -49,5 +52,9 @@ func runLabel(r compared.Run) string {
 
 // formatRecording returns the paragraph that [compared.Parse] reads as the recording.
 func formatRecording(r compared.Recording) string {
-	return "Recording: " + strings.Join([]string{r.Citation, r.Build, r.Setup, r.Events, strconv.Itoa(r.Step)}, "\t")
+	fields := []string{r.Citation, r.Build, r.Setup, r.Events, strconv.Itoa(r.Step)}
+	if r.IsRealFix {
+		fields = append(fields, "real-fix")
+	}
+	return "Recording: " + strings.Join(fields, "\t")
 }

@@ -17,11 +17,14 @@ func hdds16804Report() *report {
 		skippedPresets: map[string]string{"lesson": "it is the report's run with one thread in place of ten"},
 		mustRead:       []string{"d1/commands", "d1/term", "d1/running", "d1/dropping"},
 		real:           "the datanode's command queue, its three handlers and their tasks, and ReplicationSupervisor. The bug showed for all three kinds of task.",
-		hooks:          "The patch kept the command for all three kinds, and its known limitation showed. With the term in task equality, two reconciliations ran at once.",
+		fixed:          aboutHooks + "The patch kept the command for all three kinds, and its known limitation showed. With the term in task equality, two reconciliations ran at once.",
 		mocked:         "SCM, the clock, the thread pool and the work of a task. One thread ran at a time, so races inside the patch are untested.",
-		notRun:         "older code, and the pools of volumes, which this release lacks. No two tasks had the same creation time.",
+		notRun:         "older code, and a pool for each volume. No two tasks had the same creation time.",
 	}
-	return r.withSuites(&suite{planRuns: planCommandRuns}, &suite{planRuns: planPatchedCommandRuns, isPatched: true})
+	return r.withSuites(
+		&suite{planRuns: planCommandRuns, code: onBoth},
+		&suite{planRuns: planPatchedCommandRuns, code: onBoth, isPatched: true},
+	)
 }
 
 // planCommandRuns plans the presets of HDDS-16804 and random runs, without a fix.

@@ -29,13 +29,16 @@ func hdds16810Report() *report {
 		known:    knownReconcileDifferences(),
 		real: "three replicas on disk, with their reconciliation and their scanner. On master the bug showed as in the ticket. " +
 			"Release 2.2.0 lacks HDDS-15542, and was compared with the model's version for it. There a datanode also raised its BCSID too far, and a block that lacks a chunk passed the BCSID checks.",
-		hooks: "They ran on master. The cap prevented the bug, and its known limitations showed. " +
+		fixed: aboutHooks + "They ran on master. The cap prevented the bug, and its known limitations showed. " +
 			"Even with the cap, a replica claims BCSID 4 without a chunk if the Merkle tree of its peer omits that chunk or its block.",
 		mocked: "the network and the scanner's thread. There is no SCM and no client.",
 		notRun: "the rule of HDDS-16011, a fourth datanode, and what SCM does.",
 	}
-	return r.withSuites(&suite{planRuns: planReconcileRuns, release: "d*=release"},
-		&suite{planRuns: planReconcileRuns, needsMaster: true}, &suite{planRuns: planPatchedReconcileRuns, needsMaster: true, isPatched: true})
+	return r.withSuites(
+		&suite{planRuns: planReconcileRuns, code: onMaster},
+		&suite{planRuns: planPatchedReconcileRuns, code: onMaster, isPatched: true},
+		&suite{planRuns: planReconcileRuns, choices: "d*=release"},
+	)
 }
 
 // planReconcileRuns plans the presets of HDDS-16810, handwritten runs and random runs, without a
@@ -77,7 +80,7 @@ func planRandomReconcileRuns(s *suite, dice *rand.Rand, n int, more string) []ru
 		"fail-rpc":   1,
 		"damage":     0.5,
 	}
-	if s.needsMaster {
+	if s.code == onMaster {
 		weights["raise"] = 3
 	}
 	var all []run

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/report/compared"
 	"interleave/scenarios/hdds16832"
 )
 
@@ -18,7 +19,7 @@ func hdds16832Report() *report {
 			"report-scale":  "at that scale every OM takes snapshots by itself",
 			"rebootstrap":   "om1 lags without a partition; the run rebootstrap-cut has one",
 			"limit-waiting": "om3 lags without a partition; the run limit-waiting-timed has one",
-			"limit-already": "it needs a newer Ratis than 3.2.1",
+			"limit-already": "it needs Ratis 3.3.0",
 		},
 		standIns: []standIn{
 			{"rebootstrap", "rebootstrap-cut", "om1 lags because of a partition"},
@@ -37,21 +38,30 @@ func hdds16832Report() *report {
 		},
 		normalizeCells: normalizeInstallCells,
 		known: []knownDifference{{
-			reason: "the leader's log begins exactly at the next entry of om1. Ratis 3.2.1 does not send that entry (RATIS-2487), and om1 stays behind. " +
+			reason: "on 2.2.0, the leader's log begins exactly at the next entry of om1. Ratis 3.2.1 does not send that entry (RATIS-2487), and om1 stays behind. " +
 				"In the model om1 catches up.",
 			matches: func(d difference) bool {
 				showsLag := d.key == "a/behind" || d.key == "a/writes"
-				return d.setup.Is("purge", "min-commit") && d.action == "heal" && showsLag
+				return d.setup.Is("ratis", "3-2-1") && d.setup.Is("purge", "min-commit") && d.action == "heal" && showsLag
 			},
 		}},
-		real: "three OMs with Ratis 3.2.1, their bootstraps and their checkpoint downloads. The bug showed as in the ticket. " +
+		real: "three OMs with their Ratis servers, their bootstraps and their checkpoint downloads. The bug showed as in the ticket, on master and on 2.2.0. " +
+			"With Ratis 3.3.1 it also showed if the purge waits for all OMs. " +
 			"After a leader change during an install, and with the old leader stopped, no write succeeded. In the model the new leader then purges its log, and writes resume. Ozone did not purge its log.",
-		hooks: "With the patch om1 caught up. It stayed behind with a null check, and if only om2 and om3 had the patch. " +
+		fixed: "on master, the real code of pull request 12383. On 2.2.0, " + aboutHooks +
+			"With either, om1 caught up. With the hooks, it stayed behind with a null check, and if only om2 and om3 had the patch. " +
 			"With the patch, too, no write succeeded after the leader had changed during an install.",
 		mocked: "SCM, and partitions (exceptions in Ratis calls). Leadership is transferred, and log segments hold one entry. The timed runs have Ozone's default timeouts; other runs have none.",
-		notRun: "the two fixes that are not in the ticket, and Ratis master.",
+		notRun: "the two fixes that are not in the ticket, and Ratis 3.3.0. Ratis notifies each new OM to install a checkpoint, and the driver skips that install.",
 	}
-	return r.withSuites(&suite{planRuns: planInstallRuns}, &suite{planRuns: planPatchedInstallRuns, isPatched: true})
+	const ratis = "ratis=3-3-1"
+	pullRequest := compared.Change{Kind: compared.PullRequest, ID: "12383"}
+	return r.withSuites(
+		&suite{planRuns: planInstallRuns, code: onMaster, choices: ratis},
+		&suite{planRuns: planPatchedInstallRuns, code: onMaster, choices: ratis, isPatched: true, change: pullRequest, realFix: "add-always"},
+		&suite{planRuns: planInstallRuns},
+		&suite{planRuns: planPatchedInstallRuns, isPatched: true},
+	)
 }
 
 // startRingEvents starts om1, and bootstraps the two other OMs.
@@ -74,20 +84,43 @@ func planLeaderChangeDuringInstall(s *suite, words string) []run {
 	}
 }
 
+// planPurgeToNextEntry plans a run in which the leader's log begins exactly at the next entry of om1.
+// Ratis 3.3.1 notifies om1 (RATIS-2487), where the model with Ratis 3.2.1 sends the entry.
+func planPurgeToNextEntry(s *suite) run {
+	w := newWalker(s.report, s.mustParseSetup("purge=min-commit cut=on"))
+	for code := range strings.SplitSeq(startRingEvents+"el2."+fallBehindEvents("2", "1", 5)+".n2-1.in1.rl1", ".") {
+		w.planStepIfPossible(code)
+	}
+	return w.plannedRun("purge-to-next")
+}
+
+// planPurgeToCheckpoint plans a run in which om3 installs a checkpoint, and the leader later purges its log up to
+// that checkpoint. Ratis 3.3.1 sends the next entry (RATIS-2500), where 3.3.0 would notify om3 forever.
+func planPurgeToCheckpoint(s *suite) run {
+	fallBehind := fallBehindEvents("1", "3", 3)
+	return s.planEvents("purge-to-checkpoint", "purge=min-commit cut=on", startRingEvents+fallBehind+".n1-3.in3.rl3."+fallBehind)
+}
+
 // planInstallRuns plans the presets of HDDS-16832, their stand-ins and random runs, without a fix.
 func planInstallRuns(s *suite, dice *rand.Rand) []run {
 	all := append(s.planPresets(),
 		s.planEvents("rebootstrap-cut", "cut=on decommission=on", startRingEvents+"dc2.bs2.el2."+fallBehindEvents("2", "1", 3)+".n2-1.in1.rl1"),
 		s.planEvents("pending-write"+timedSuffix, "cut=on crash=on", startRingEvents+"el2."+fallBehindEvents("2", "1", 5)+".n2-1.in1.cx3.w2"))
+	if s.code == onMaster {
+		all = append(all, planPurgeToNextEntry(s))
+	}
 	all = append(all, planLeaderChangeDuringInstall(s, "")...)
 	return append(all, planRandomInstallRuns(s, dice, 3, "")...)
 }
 
 func planPatchedInstallRuns(s *suite, dice *rand.Rand) []run {
 	pendingWrite := startRingEvents + "el2." + fallBehindEvents("2", "1", 5) + ".n2-1.in1.cx3.w2.rl1"
-	all := append(s.planPresets(),
-		s.planEvents("pending-write"+fixedSuffix, "patched cut=on crash=on", pendingWrite),
-		s.planPresetVariant("mixed", "patched", "b=shipped c=shipped", ""))
+	all := append(s.planPresets(), s.planEvents("pending-write"+fixedSuffix, "patched cut=on crash=on", pendingWrite))
+	if s.realFix == "" {
+		all = append(all, s.planPresetVariant("mixed", "patched", "b=shipped c=shipped", ""))
+	} else {
+		all = append(all, planPurgeToNextEntry(s), planPurgeToCheckpoint(s))
+	}
 	all = append(all, planLeaderChangeDuringInstall(s, "patched")...)
 	return append(all, planRandomInstallRuns(s, dice, 3, "a=add-always|add-always|null-check b=add-always|shipped c=add-always|shipped")...)
 }

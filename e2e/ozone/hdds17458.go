@@ -1,8 +1,10 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -31,13 +33,25 @@ func hdds17458Report() *report {
 		mayTry:       func(_ *walker, c engine.Choice) bool { return c.Event.Component == "om1" },
 		driverInputs: flushDriverInputs, normalizeCells: normalizeFlushCells,
 		mustRead: []string{"om1/answer/4", "om2/answer/4", "om1/bucket/b", "om2/snapshot-info-cache/s1", "om2/snapshot-info/s1", "om2/flushed"},
-		real:     "each OM's state machine, double buffer, table caches, snapshot manager and RocksDB. The bug showed as in the ticket.",
-		hooks: "With the patch the OMs agreed, but not if only om1 had it. A reader of the snapshot held DeleteBucket up, and so did a pause with entries to flush. " +
+		known: []knownDifference{{
+			reason: "on master, as at the ticket's commit, Ozone queues no cache eviction for a request that has failed (HDDS-13365). " +
+				"The model queues one, as release 2.2.0 does. No other value differs.",
+			isOnlyOnMaster: true,
+			matches:        lacksOnlyFailedEvictions,
+			isTemporary:    func(difference) bool { return true },
+		}},
+		real: "each OM's state machine, double buffer, table caches, snapshot manager and RocksDB. The bug showed as in the ticket, on master and on 2.2.0.",
+		fixed: aboutHooks + "With the patch the OMs agreed, but not if only om1 had it. A reader of the snapshot held DeleteBucket up, and so did a pause with entries to flush. " +
 			"The fix that the ticket rejects terminated the OM. With the IDs from RocksDB it did not.",
 		mocked: "Ratis and the rest of the OM. The log is given, so no OM really leads.",
 		notRun: "the wait for only one flush, leader changes and checkpoint installs. While DeleteBucket waits, the driver hands over no later entry, so no run shows that later writes wait.",
 	}
-	return r.withSuites(&suite{planRuns: planFlushRuns}, &suite{planRuns: planPatchedFlushRuns, isPatched: true})
+	return r.withSuites(
+		&suite{planRuns: planFlushRuns, code: onMaster},
+		&suite{planRuns: planPatchedFlushRuns, code: onMaster, isPatched: true},
+		&suite{planRuns: planFlushRuns},
+		&suite{planRuns: planPatchedFlushRuns, isPatched: true},
+	)
 }
 
 // planFlushRuns plans the presets of HDDS-17458, runs that cover om1's states, handwritten runs and
@@ -94,6 +108,22 @@ func planPatchedFlushRuns(s *suite, dice *rand.Rand) []run {
 		}))
 	}
 	return all
+}
+
+// lacksOnlyFailedEvictions reports whether Ozone's eviction queue is the model's without the requests that have
+// failed. A queue such as "1 / 2 3" lists the entries of each batch.
+func lacksOnlyFailedEvictions(d difference) bool {
+	om, ok := strings.CutSuffix(d.key, "/evict-queue")
+	if !ok {
+		return false
+	}
+	hasFailed := func(entry string) bool { return d.cells[om+"/answer/"+entry] != "OK" }
+	var batches []string
+	for batch := range strings.SplitSeq(d.model, " / ") {
+		entries := slices.DeleteFunc(strings.Fields(batch), hasFailed)
+		batches = append(batches, cmp.Or(strings.Join(entries, " "), "empty"))
+	}
+	return d.ozone == strings.Join(batches, " / ")
 }
 
 // flushDriverInputs returns the entries of the log, and the buckets that exist at the start.

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/report/compared"
 	"interleave/scenarios/hdds17579"
 )
 
@@ -39,18 +40,44 @@ func hdds17579Report() *report {
 			matches: func(d difference) bool {
 				return d.action == "elect" && d.key == canHappenKey && d.run.name == "transfer-before-ready"
 			},
+		}, {
+			reason: "on master, a follower refuses a local-lease read with OMLocalLeaseReadException (HDDS-17548). " +
+				"The model says OMNotLeaderException, as the ticket's commit and release 2.2.0 do.",
+			isOnlyOnMaster: true,
+			matches: func(d difference) bool {
+				return d.ozone == "OMLocalLeaseReadException" && d.model == "OMNotLeaderException"
+			},
+			isTemporary: func(difference) bool { return true },
+		}, {
+			reason: "with pull request 12421 and the lease on, a ready leader answers a read without a hint at once, even if reads go through Ratis. " +
+				"In the model that read goes through Ratis.",
+			isOnlyOnMaster: true,
+			matches: func(d difference) bool {
+				isAnsweredEarly := strings.HasPrefix(d.key, "client/answer/") && d.model == "-"
+				return isAnsweredEarly && d.run.name == "no-hint-ready" && d.setup.Is("om1", "term-check-lease-fix")
+			},
 		}},
-		real: "one or three OMs with Ratis 3.2.1 (the ticket has 3.3.1). The bug showed as in the ticket.",
-		hooks: "With the patch the new leader was not ready until it had flushed the earlier writes. A read still missed a write under the local lease, " +
-			"on a follower, and with the hint allow-follower on the new leader. The follow-up that refuses this hint closed the last case.",
+		real: "one or three OMs. Each had its Ratis server. The bug showed as in the ticket, on master without the fix and on 2.2.0. " +
+			"On master without the fix, a leader-only read was stale too. That needs a newer Ratis than 2.2.0 has.",
+		fixed: "on master, the real code of the merged fix, of pull request 12421 and of RATIS-2872. On 2.2.0, " + aboutHooks +
+			"With the merged fix, the new leader was not ready until it had flushed the earlier writes. A read still missed a write under the local lease, " +
+			"on a follower, and with the hint allow-follower on the new leader. Pull request 12421 closed the first case on a leader, and RATIS-2872 closed the other two in a ring of three. " +
+			"Only the hooks ran with mixed versions, and with the follow-up that refuses the hint allow-follower, which closed the last case.",
 		mocked: "SCM and Ratis's timers. Leadership transfers simulate elections; stopping without a Ratis snapshot simulates crashes.",
-		notRun: "the other fixes, partitions, background services, and the ticket's newer Ratis 3.3.1. " +
-			"Linearizable reads were compared with the model's choice for Ratis 3.2.1, in which a read on the new leader can wait until the driver fires its timeout.",
+		notRun: "the other fixes, two follow-ups together, partitions and background services. " +
+			"On 2.2.0, linearizable reads were compared with the model's choice for Ratis 3.2.1, in which a read on the new leader can wait until the driver fires its timeout.",
 	}
 	const release = "om*-queue=edge"
+	revert := compared.Change{Kind: compared.Revert, ID: "HDDS-17579"}
+	leaseFix := compared.Change{Kind: compared.PullRequest, ID: "12421"}
+	inOrder := compared.Change{Kind: compared.RatisCommit, ID: "RATIS-2872"}
 	return r.withSuites(
-		&suite{planRuns: planReadRuns, release: release},
-		&suite{planRuns: planPatchedReadRuns, release: release, isPatched: true},
+		&suite{planRuns: planReadRuns, code: onMaster, change: revert},
+		&suite{planRuns: planPatchedReadRuns, code: onMaster, isPatched: true, realFix: "term-check"},
+		&suite{planRuns: planPatchedReadRuns, code: onMaster, isPatched: true, realFix: "term-check-lease-fix", followUp: "lease-fix", change: leaseFix},
+		&suite{planRuns: planPatchedReadRuns, code: onMaster, isPatched: true, realFix: "term-check-in-order", followUp: "in-order", change: inOrder},
+		&suite{planRuns: planReadRuns, choices: release},
+		&suite{planRuns: planPatchedReadRuns, choices: release, isPatched: true},
 	)
 }
 
@@ -93,13 +120,25 @@ func planPatchedReadRuns(s *suite, dice *rand.Rand) []run {
 		s.planPatchedPreset("report", ".s2.f2.rd2-d"),
 		s.planPatchedPreset("minimal", ".a2.s2.f2.rd2-d"),
 		s.planPatchedPreset("admission", ".a2.s2.f2.w2"),
-		s.planPresetVariant("patched-om1", "report", "om1=term-check", ""),
-		s.planPresetVariant("patched-om2", "patched", "om1=shipped", ""),
 		s.planEvents("routes", "patched reads=any before=1", newLeaderLagsEvents+readOM2+"a2."+readOM2+"s2.f2.rd2-d"),
 		s.planEvents("routes-lease", "patched reads=any before=1 lease=on", newLeaderLagsEvents+readOM2+"a2.s2.f2.rd2-d"),
 		s.planEvents("skip", "term-check-skip", newLeaderLagsEvents+"rd2-f.ix2"),
-		s.planEvents("limit-early", lin, earlyReadEvents),
-		s.planEvents("laf-reject", "term-check-laf-reject-lin", newLeaderLagsEvents+"rd2-f.a2.rd2-f.s2.f2.rd2-f.ix2"))
+		s.planEvents("limit-early", lin, earlyReadEvents))
+	if s.realFix == "" { // Only hooks can mix versions, or refuse allow-follower reads.
+		all = append(all,
+			s.planPresetVariant("patched-om1", "report", "om1=term-check", ""),
+			s.planPresetVariant("patched-om2", "patched", "om1=shipped", ""),
+			s.planEvents("laf-reject", "term-check-laf-reject-lin", newLeaderLagsEvents+"rd2-f.a2.rd2-f.s2.f2.rd2-f.ix2"))
+	} else { // These go on until the write is applied, which is when a follow-up lets the read find it.
+		const catchUp = ".c2.h2.cf2.a2.s2.f2"
+		all = append(all,
+			s.planPatchedPreset("linearizable", ".a2.s2.f2.rd2-l.ix2"),
+			s.planPresetVariant("limit-applied", "limit", "", ".a2"),
+			s.planPresetVariant("limit-follower-applied", "limit-follower", "", ".a3"),
+			s.planPresetVariant("limit-lease-retried", "limit-lease", "", catchUp+".rd2-s"),
+			s.planPresetVariant("limit-no-hint-retried", "limit-no-hint", "", catchUp+".rd2-n"),
+			s.planEvents("no-hint-ready", lin+" lease=on reads=no-hint", ackedWriteEvents+"rd1-n"))
+	}
 	return sortByServerSettings(s, slices.Concat(all, planRandomReadRuns(s, dice, "om1=term-check|term-check|shipped om2=term-check", lin)))
 }
 

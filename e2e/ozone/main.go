@@ -18,6 +18,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
+
+	"interleave/engine/report/compared"
 )
 
 // ozoneDir is the folder of the drivers and the recordings.
@@ -32,8 +35,9 @@ type options struct {
 	runs        *regexp.Regexp // nil: all for record, and report.defaultLiveRuns for live
 	logs        string
 	isBuilt     bool
-	jars        []string // absolute paths, which come before the release's jars
-	commit      string   // the commit from which the jars were built
+	jars        []string        // absolute paths, which come before the release's jars
+	commit      string          // the commit from which the jars were built
+	change      compared.Change // what was applied to that commit, without its Kind
 	hasOwnPatch bool
 }
 
@@ -51,7 +55,11 @@ func main() {
 		return err
 	})
 	flag.StringVar(&o.commit, "commit", "", "for record with -jars: the `hash` of the commit of master that they were built from")
-	flag.BoolVar(&o.hasOwnPatch, "own-patch", false, "for live with -jars: they have a patch, so set no hook for it, and take all runs in which every component is patched")
+	flag.Func("change", "with -jars: the pull request, Ratis ticket or reverted ticket that they have, as `ID@HASH`", func(text string) error {
+		o.change.ID, o.change.Commit, _ = strings.Cut(text, "@")
+		return nil
+	})
+	flag.BoolVar(&o.hasOwnPatch, "own-patch", false, "with -jars: they have a fix, so set no hook for it, and take all runs in which every component is patched")
 	flag.Usage = func() {
 		fmt.Fprintln(os.Stderr, "usage: go run ./e2e/ozone [flags] record|live [REPORT...]")
 		flag.PrintDefaults()
@@ -100,32 +108,34 @@ func findJars(path string) ([]string, error) {
 	return all, nil
 }
 
+// commitHash matches the hash of a commit, which may be shortened.
+var commitHash = regexp.MustCompile(`^[0-9a-f]{7,40}$`)
+
 // validate returns an error if the options do not fit a command and its reports.
 func (o options) validate(command string, ids []string) error {
-	all := allReports()
 	recordsJars := command == "record" && o.jars != nil
+	switch {
+	case o.jars != nil && len(ids) == 0:
+		return errors.New("with -jars, name the reports whose code they have")
+	case o.jars == nil && (o.hasOwnPatch || o.change.ID != ""):
+		return errors.New("-own-patch and -change go only with -jars")
+	case o.commit != "" && !recordsJars:
+		return errors.New("-commit goes only with -jars and record")
+	case recordsJars && !commitHash.MatchString(o.commit):
+		return fmt.Errorf("a recording names its commit, and %q is none: give -commit 7 to 40 hex digits", o.commit)
+	case o.change.ID != "" && !commitHash.MatchString(o.change.Commit):
+		return fmt.Errorf("-change %s lacks its commit: add @ and 7 to 40 hex digits", o.change.ID)
+	}
+	all := allReports()
 	for _, id := range ids {
 		i := slices.IndexFunc(all, func(r *report) bool { return r.scenario.ID == id })
 		if i < 0 {
 			return fmt.Errorf("no driver for %q: name a report such as %s", id, all[0].scenario.ID)
 		}
-		if !recordsJars {
-			continue
+		suites := all[i].suitesFor(o)
+		if len(suites) == 0 || recordsJars && !suites[0].isBuiltAs(o) {
+			return fmt.Errorf("%s has no recording of such jars. With -jars, it takes %s", id, all[i].listJarFlags())
 		}
-		suites := all[i].suitesFor(o.jars != nil) // all for master, or all for the release
-		if !suites[0].needsMaster {
-			return fmt.Errorf("%s is recorded only on the release: use live to compare it with other jars", id)
-		}
-	}
-	switch {
-	case o.jars != nil && len(ids) == 0:
-		return errors.New("with -jars, name the reports whose code they have")
-	case o.hasOwnPatch && (command != "live" || o.jars == nil):
-		return errors.New("-own-patch goes only with -jars and live")
-	case o.commit != "" && !recordsJars:
-		return errors.New("-commit goes only with -jars and record")
-	case recordsJars && !regexp.MustCompile(`^[0-9a-f]{7,40}$`).MatchString(o.commit):
-		return fmt.Errorf("a recording names its commit, and %q is none: give -commit 7 to 40 hex digits", o.commit)
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"interleave/engine/report/compared"
 	"interleave/engine/sentences"
 )
 
@@ -18,7 +19,7 @@ import (
 // It keeps a recording even if it differs from the model, so that the difference can be resolved without
 // Java. Recordings that need other jars are left unchanged.
 func recordReport(ctx context.Context, r *report, o options) error {
-	suites := r.suitesFor(o.jars != nil)
+	suites := r.suitesFor(o)
 	for _, s := range r.suites {
 		if !slices.Contains(suites, s) {
 			fmt.Fprintf(os.Stderr, "%s is kept, because it needs other jars\n", s.recordingFile())
@@ -44,25 +45,35 @@ func recordReport(ctx context.Context, r *report, o options) error {
 }
 
 // mergeRecordings combines the new recording seen with the earlier recording, in the order of plan. A run
-// that was not chosen keeps its earlier recording, if both recordings are of the same build. A chosen run
-// that has failed is left out, so that the tests fail too.
+// that was not chosen keeps its earlier recording, if that names the same build. A chosen run that has failed
+// is left out, so that the tests fail too. The earlier builds are still named if no run has changed.
 func mergeRecordings(plan []run, seen, earlier recording, isChosen func(run) bool) recording {
-	rec := recording{version: seen.version}
+	build := seen.builds[0]
+	isNamed := slices.Contains(earlier.builds, build)
+	rec := recording{builds: earlier.builds}
 	for _, planned := range plan {
 		n, ok := seen.findRun(planned.name)
-		if !isChosen(planned) && earlier.version == seen.version {
+		if !isChosen(planned) && isNamed {
 			n, ok = earlier.findRun(planned.name)
 		}
 		if ok {
 			rec.runs = append(rec.runs, n)
 		}
 	}
+	switch {
+	case rec.String() != earlier.String():
+		rec.builds = seen.builds
+	case !isNamed && build.Release != "":
+		rec.builds = slices.Concat(earlier.builds, seen.builds)
+	case !isNamed:
+		rec.builds = slices.Concat(seen.builds, earlier.builds)
+	}
 	return rec
 }
 
 // compareLive replays runs on Ozone, and fails if they differ from the model in an unknown way.
 func compareLive(ctx context.Context, r *report, o options) error {
-	suites := r.suitesFor(o.jars != nil)
+	suites := r.suitesFor(o)
 	seen, failure := executeSuites(ctx, suites, o.selectsForLive, o)
 	failures := []error{failure}
 	for _, s := range suites {
@@ -70,11 +81,11 @@ func compareLive(ctx context.Context, r *report, o options) error {
 		if len(rec.runs) == 0 {
 			continue
 		}
-		res, err := r.compareRecording(rec, unchangedMachine)
+		res, err := s.compareRecording(rec, unchangedMachine)
 		runs := sentences.Count(len(rec.runs), "run", "runs")
 		changes := sentences.Count(res.changes, "changed value", "changed values")
 		differences := sentences.Count(len(res.unknown), "unknown difference", "unknown differences")
-		fmt.Printf("%s: %s beside Ozone %s, with %s; %s\n", s.name(), runs, rec.version, changes, differences)
+		fmt.Printf("%s: %s beside %s, with %s; %s\n", s.name(), runs, rec.buildNames(), changes, differences)
 		failures = append(failures, err, res.checkUnknownDifferences())
 		if o.runs == nil {
 			failures = append(failures, r.checkRequiredCellsChanged(res))
@@ -86,7 +97,7 @@ func compareLive(ctx context.Context, r *report, o options) error {
 // selectsForLive reports whether the command "live" replays a run.
 func (o options) selectsForLive(s *suite, n run) bool {
 	switch {
-	case o.hasOwnPatch && !s.isAllPatched(n):
+	case o.hasOwnPatch && !s.isAllPatched(s.mustParseSetup(n.setup)):
 		return false
 	case o.runs != nil:
 		return o.runs.MatchString(n.name)
@@ -98,29 +109,33 @@ func (o options) selectsForLive(s *suite, n run) bool {
 // finished. No run is tried twice. It fails if a hook has never fired, unless -run has narrowed the choice.
 func executeSuites(ctx context.Context, suites []*suite, isChosen func(*suite, run) bool, o options) (map[*suite]recording, error) {
 	const mostFailures = 3
+	classPath, err := readClassPath(o)
+	if err != nil {
+		return nil, err
+	}
 	var d *driver
 	defer func() { d.close() }()
 	var failures []error
 	all := map[*suite]recording{}
 	for _, s := range suites {
+		builds := []compared.Build{s.describeBuild(classPath, o)}
 		for _, planned := range s.planWithSeed(o.seed) {
 			if !isChosen(s, planned) || len(failures) == mostFailures {
 				continue
 			}
 			began := time.Now()
-			var err error
 			if d == nil {
-				if d, err = startDriver(ctx, s.scenario.ID, o); err != nil {
+				if d, err = startDriver(ctx, s.scenario.ID, classPath, o); err != nil {
 					return all, err
 				}
 			}
 			seen, err := d.executeRun(s, planned)
 			outcome := sentences.Count(len(seen.steps), "step", "steps")
 			if err == nil {
-				all[s] = recording{d.version, append(all[s].runs, seen)}
+				all[s] = recording{builds, append(all[s].runs, seen)}
 			} else {
-				all[s] = recording{d.version, all[s].runs} // keeps the version, even if no run has finished
-				d.close()                                  // The next run gets a new JVM.
+				all[s] = recording{builds, all[s].runs} // keeps the build, even if no run has finished
+				d.close()                               // The next run gets a new JVM.
 				d = nil
 				outcome = err.Error()
 				failure := fmt.Errorf("run %s of %s failed at the end of: %s %s", seen.name, s.name(), seen.setup, seen.joinedEventCodes())

@@ -34,6 +34,18 @@ func eachRecording(t *testing.T, reports []*report, test func(*testing.T, *suite
 	}
 }
 
+// mustFindSuite returns the suite with a name, such as "hdds-16810-master".
+func mustFindSuite(t *testing.T, name string) *suite {
+	t.Helper()
+	for _, r := range allReports() {
+		if i := slices.IndexFunc(r.suites, func(s *suite) bool { return s.name() == name }); i >= 0 {
+			return r.suites[i]
+		}
+	}
+	t.Fatalf("there is no suite %s", name)
+	return nil
+}
+
 func mustLoad(t *testing.T, s *suite) recording {
 	t.Helper()
 	rec, err := s.loadRecording(".")
@@ -43,9 +55,9 @@ func mustLoad(t *testing.T, s *suite) recording {
 	return rec
 }
 
-func mustCompare(t *testing.T, r *report, rec recording, build func(engine.Setup) (engine.Machine, error)) comparison {
+func mustCompare(t *testing.T, s *suite, rec recording, build func(engine.Setup) (engine.Machine, error)) comparison {
 	t.Helper()
-	res, err := r.compareRecording(rec, build)
+	res, err := s.compareRecording(rec, build)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,17 +109,21 @@ func TestNamesExist(t *testing.T) {
 }
 
 func TestEveryTransitionOfOneOM(t *testing.T) {
-	r := hdds17458Report()
-	for i, want := range []struct {
-		setup               string
+	for _, want := range []struct {
+		suite, setup        string
 		codes               []string
 		states, transitions int
-	}{{"shipped", om1Events, 74, 128}, {"patched", patchedOM1Events, 86, 153}} {
-		s := r.suites[i]
+	}{
+		{"hdds-17458", "shipped", om1Events, 74, 128},
+		{"hdds-17458-master", "shipped", om1Events, 74, 128},
+		{"hdds-17458-patched", "patched", patchedOM1Events, 86, 153},
+		{"hdds-17458-master-patched", "patched", patchedOM1Events, 86, 153},
+	} {
+		s := mustFindSuite(t, want.suite)
 		states := map[engine.State]bool{}
 		taken := map[attempt]bool{}
 		for _, seen := range mustLoad(t, s).runs {
-			w := newWalker(r, s.mustParseSetup(want.setup))
+			w := newWalker(s.report, s.mustParseSetup(want.setup))
 			for _, next := range seen.steps {
 				if seen.setup != w.setup.Words() || !slices.Contains(want.codes, next.codes[0]) {
 					break

@@ -5,15 +5,17 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"interleave/engine/report/compared"
 )
 
 // cells maps the key of a cell to its value.
 type cells map[string]string
 
-// recording holds the steps and values of some runs on one build of Ozone.
+// recording holds the steps and values of some runs on Ozone.
 type recording struct {
-	version string // "2.2.0", or "master 78d5650c"
-	runs    []run
+	builds []compared.Build // each gave exactly these runs; the newest is first
+	runs   []run
 }
 
 // run is a setup with its steps. A planned run has only their codes.
@@ -69,7 +71,10 @@ const recordingHead = `# What Ozone did. Written by: go run ./e2e/ozone record
 // String returns the text of a file of testdata.
 func (rec recording) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%sozone\t%s\n", recordingHead, rec.version)
+	b.WriteString(recordingHead)
+	for _, build := range rec.builds {
+		fmt.Fprintf(&b, "build\t%s\n", formatBuild(build))
+	}
 	for _, r := range rec.runs {
 		fmt.Fprintf(&b, "\nrun\t%s\t%s\n", r.name, r.setup)
 		before := cells{}
@@ -100,8 +105,9 @@ func parseRecording(text string) (rec recording, err error) {
 			continue
 		}
 		switch f := strings.Split(line, "\t"); {
-		case f[0] == "ozone" && len(f) == 2:
-			rec.version = f[1]
+		case f[0] == "build" && len(f) == 3:
+			build, _ := compared.ParseBuild(f[1] + "\t" + f[2])
+			rec.builds = append(rec.builds, build)
 		case f[0] == "run" && len(f) == 3:
 			rec.runs = append(rec.runs, run{name: f[1], setup: f[2]})
 			now = cells{}

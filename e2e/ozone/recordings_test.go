@@ -5,26 +5,40 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/engine/report/compared"
 )
 
-// TestRecordingsAreComplete checks the build, and that each run which needs no dice is recorded as it is planned today.
-func TestRecordingsAreComplete(t *testing.T) { testRecordingsAreComplete(t, allReports()[:1]) }
-
-func testRecordingsAreComplete(t *testing.T, reports []*report) {
+// Each recording names the builds that its suite stands for: the release of pom.xml, or a commit with the suite's change.
+func TestRecordingsNameTheirCode(t *testing.T) {
 	pom, err := os.ReadFile("pom.xml")
 	if err != nil {
 		t.Fatal(err)
 	}
+	eachRecording(t, allReports(), func(t *testing.T, s *suite, rec recording) {
+		hasRelease := slices.ContainsFunc(rec.builds, func(b compared.Build) bool {
+			return strings.Contains(string(pom), "<ozone.version>"+b.Release+"<")
+		})
+		if want := s.code != onMaster; hasRelease != want {
+			t.Errorf("%s has the release of pom.xml: %t, want %t", rec.buildNames(), hasRelease, want)
+		}
+		hasMaster := slices.ContainsFunc(rec.builds, func(b compared.Build) bool {
+			return b.Commit != "" && b.Change.Kind == s.change.Kind && b.Change.ID == s.change.ID
+		})
+		if want := s.code != onRelease; hasMaster != want {
+			t.Errorf("%s has a commit with the change %q: %t, want %t", rec.buildNames(), s.change.ID, hasMaster, want)
+		}
+	})
+}
+
+// TestRecordingsAreComplete checks that each run which needs no dice is recorded as it is planned today.
+func TestRecordingsAreComplete(t *testing.T) { testRecordingsAreComplete(t, allReports()[:1]) }
+
+func testRecordingsAreComplete(t *testing.T, reports []*report) {
 	eachRecording(t, reports, func(t *testing.T, s *suite, rec recording) {
 		const mostBytes = 300_000
 		if text, _ := os.ReadFile(s.recordingFile()); rec.String() != string(text) || len(text) > mostBytes {
 			t.Errorf("%s is not as the command writes it, or has more than %d bytes", s.recordingFile(), mostBytes)
-		}
-		if isMaster := strings.HasPrefix(rec.version, "master "); isMaster != s.needsMaster {
-			t.Errorf("the recording is of Ozone %s, but the suite has needsMaster = %t", rec.version, s.needsMaster)
-		}
-		if !s.needsMaster && !strings.Contains(string(pom), "<ozone.version>"+rec.version+"<") {
-			t.Errorf("the recording is of Ozone %s, want the version that pom.xml names", rec.version)
 		}
 		planned := func(a, b step) bool { return slices.Equal(a.codes, b.codes) }
 		for _, want := range s.planWithSeed(recordedSeed) {

@@ -12,10 +12,12 @@ import (
 )
 
 // refutes reports whether some run of a recording differs from the machine that build returns for it.
+// Other automatic events are not enough, because Ozone was not seen to take them.
 func refutes(t *testing.T, s *suite, rec recording, build func(engine.Setup) (engine.Machine, error)) bool {
 	t.Helper()
 	return slices.ContainsFunc(rec.runs, func(n run) bool {
-		return len(mustCompare(t, s.report, recording{runs: []run{n}}, build).unknown) > 0
+		differences := mustCompare(t, s, recording{runs: []run{n}}, build).unknown
+		return slices.ContainsFunc(differences, func(d difference) bool { return d.key != automaticKey })
 	})
 }
 
@@ -50,7 +52,11 @@ func TestOtherVersionsDisagree(t *testing.T) {
 			}
 			return
 		}
-		for _, fix := range s.fixes {
+		fixes := s.fixes
+		if s.realFix != "" {
+			fixes = []string{s.realFix}
+		}
+		for _, fix := range fixes {
 			own := recording{runs: slices.DeleteFunc(slices.Clone(rec.runs), func(n run) bool {
 				return !slices.ContainsFunc(s.componentVersions(s.mustParseSetup(n.setup)), func(a engine.Assignment) bool { return a.Choice == fix })
 			})}
@@ -62,6 +68,70 @@ func TestOtherVersionsDisagree(t *testing.T) {
 			}
 		}
 	})
+}
+
+// Each real fix has a run whose values rule out the model without that fix.
+func TestRealFixesAreNeeded(t *testing.T) {
+	for _, c := range []struct{ suite, run, without string }{
+		{suite: "hdds-17579-master-patched", run: "report-fixed", without: "shipped"},
+		{suite: "hdds-17579-master-patched", run: "linearizable-fixed", without: "shipped"},
+		{suite: "hdds-17579-lease-fix", run: "limit-no-hint", without: "term-check"},
+		{suite: "hdds-17579-lease-fix", run: "limit-lease", without: "term-check"},
+		{suite: "hdds-17579-in-order", run: "limit", without: "term-check"},
+		{suite: "hdds-17579-in-order", run: "limit-follower", without: "term-check"},
+		{suite: "hdds-16832-master-patched", run: "patched", without: "shipped"},
+	} {
+		s := mustFindSuite(t, c.suite)
+		seen, _ := mustLoad(t, s).findRun(c.run)
+		if !refutes(t, s, recording{runs: []run{seen}}, replacing(s, s.realFix, c.without)) {
+			t.Errorf("the run %s of %s fits the model with %s, want a difference", c.run, c.suite, c.without)
+		}
+	}
+}
+
+// The runs with Ratis 3.3.1 rule out both other choices of HDDS-16832's model.
+func TestOtherRatisDisagrees(t *testing.T) {
+	s := mustFindSuite(t, "hdds-16832-master-patched")
+	rec := mustLoad(t, s)
+	for _, ratis := range []string{"3-2-1", "master"} {
+		withRatis := func(u engine.Setup) (engine.Machine, error) {
+			u, err := u.With(engine.Assignment{Key: "ratis", Choice: ratis})
+			return u.Machine(), err
+		}
+		if !refutes(t, s, rec, withRatis) {
+			t.Errorf("the data fits the model with ratis=%s, want a difference", ratis)
+		}
+	}
+}
+
+// A step differs if the model takes other events by itself than the recorded ones, even if its values agree.
+func TestAutomaticEventsAreCompared(t *testing.T) {
+	s := mustFindSuite(t, "hdds-17579-master")
+	for events, want := range map[string]int{"w1.r1-2.r1-3": 0, "w1.r1-2": 1, "w1.r1-2.r1-3.l2": 1} {
+		rec := mustParse(t, "run\tx\t\n"+events+"\tom1/last=2\n")
+		if got := mustCompare(t, s, rec, unchangedMachine).unknown; len(got) != want {
+			t.Errorf("%s has the differences %v, want %d", events, got, want)
+		}
+	}
+}
+
+// After a known difference of master, a later one still counts. On the release, the first one is unknown.
+func TestKnownDifferenceOfMaster(t *testing.T) {
+	const refusal = "run\tx\tshipped-live\na1\ns1\nf1\ne1\na1\ns1\nf1\tom1/evict-queue="
+	for _, c := range []struct {
+		name, suite, text string
+		wantUnknown       int
+	}{
+		{name: "known", suite: "hdds-17458-master", text: refusal + "empty\n"},
+		{name: "on the release", suite: "hdds-17458", text: refusal + "empty\n", wantUnknown: 1},
+		{name: "another queue", suite: "hdds-17458-master", text: refusal + "1\n", wantUnknown: 1},
+		{name: "a later one", suite: "hdds-17458-master", text: refusal + "empty\ne1\tom1/flushed=9\n", wantUnknown: 1},
+	} {
+		got := mustCompare(t, mustFindSuite(t, c.suite), mustParse(t, c.text), unchangedMachine).unknown
+		if len(got) != c.wantUnknown {
+			t.Errorf("%s: got the unknown differences %v, want %d", c.name, got, c.wantUnknown)
+		}
+	}
 }
 
 // TestBrokenRulesDisagree checks that the data tells a model from one with a broken rule. For a patched
@@ -117,7 +187,7 @@ func liveRuns(s *suite, rec recording, isKept func(key string) bool) recording {
 func TestDriverMustRead(t *testing.T) {
 	eachRecording(t, allReports(), func(t *testing.T, s *suite, rec recording) {
 		without := func(lost string) comparison {
-			return mustCompare(t, s.report, liveRuns(s, rec, func(key string) bool { return key != lost && lost != "all" }), unchangedMachine)
+			return mustCompare(t, s, liveRuns(s, rec, func(key string) bool { return key != lost && lost != "all" }), unchangedMachine)
 		}
 		if err := s.checkRequiredCellsChanged(without("none")); err != nil || len(s.mustRead) == 0 {
 			t.Errorf("the live runs must read %q: %v", s.mustRead, err)
@@ -146,15 +216,12 @@ func TestKnownDifferenceThatIsGone(t *testing.T) {
 }
 
 func TestOnlyChangesCount(t *testing.T) {
-	rec, err := parseRecording("run\tx\t\n" +
-		"a1\tom1/answer/1=OK\tom1/flushed=0\n" + // one change
-		"!f1\n" +
-		"s1\n" +
+	rec := mustParse(t, "run\tx\t\n"+
+		"a1\tom1/answer/1=OK\tom1/flushed=0\n"+ // one change
+		"!f1\n"+
+		"s1\n"+
 		"f1\tom1/flushed=1\n") // and another
-	if err != nil {
-		t.Fatal(err)
-	}
-	res := mustCompare(t, hdds17458Report(), rec, unchangedMachine)
+	res := mustCompare(t, mustFindSuite(t, "hdds-17458"), rec, unchangedMachine)
 	if res.values != 8 {
 		t.Errorf("the comparison counts %d values, want 8", res.values)
 	}

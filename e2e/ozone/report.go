@@ -1,7 +1,6 @@
 package main
 
 import (
-	"math/rand/v2"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,7 +11,7 @@ import (
 // report says how the model of one report is compared with Ozone.
 type report struct {
 	scenario *engine.Scenario
-	suites   []*suite
+	suites   []*suite // the newest code is first
 	// fixes has the versions of the model that Patches.java puts into Ozone.
 	fixes []string
 	// defaultLiveRuns names the runs that the command "live" replays by default. Together they make
@@ -40,25 +39,15 @@ type report struct {
 	mustRead []string
 	known    []knownDifference
 	// These texts go on the report's page. The text for a ticket uses only mocked and the first sentence of real.
-	real, hooks, mocked, notRun string
-}
-
-// suite is the set of a report's runs on one build of Ozone, with or without fixes. It has one
-// recording.
-type suite struct {
-	*report
-	isPatched bool
-	// needsMaster is true if no release has the code. Such a suite runs only with -jars.
-	needsMaster bool
-	// release has the choices of the model that stand for the release, such as "d*=release".
-	release string
-	// planRuns returns all runs of the suite, and draws the random ones from dice.
-	planRuns func(s *suite, dice *rand.Rand) []run
+	real, fixed, mocked, notRun string
 }
 
 // standIn names a run that replaces a preset because Ozone cannot take the preset's own events. change says
 // how the run differs from the preset.
 type standIn struct{ preset, run, change string }
+
+// aboutHooks is the sentence on fixes for which Ozone's own code did not run.
+const aboutHooks = "hooks in Ozone's methods, which are our implementation from the ticket's description, not its attachment. "
 
 // unknownValue is the value of a cell about which the model says nothing.
 const unknownValue = "?"
@@ -74,16 +63,6 @@ func (r *report) withSuites(suites ...*suite) *report {
 	}
 	r.suites = suites
 	return r
-}
-
-// suitesFor returns the suites for master if jars were given, and otherwise the suites for the release. If
-// the report has no suite of that kind, it returns all its suites.
-func (r *report) suitesFor(hasJars bool) []*suite {
-	fitting := slices.DeleteFunc(slices.Clone(r.suites), func(s *suite) bool { return s.needsMaster != hasJars })
-	if len(fitting) == 0 {
-		return r.suites
-	}
-	return fitting
 }
 
 // summaryFile returns the path of the scenario's compared.txt, relative to the root of the repository.
@@ -112,53 +91,4 @@ func (r *report) componentVersions(u engine.Setup) []engine.Assignment {
 func (r *report) patchVersion() string {
 	u, _ := r.scenario.Patched()
 	return r.componentVersions(u)[0].Choice
-}
-
-// variantName returns "", "patched", "master" or "master-patched".
-func (s *suite) variantName() string {
-	var parts []string
-	if s.needsMaster {
-		parts = append(parts, "master")
-	}
-	if s.isPatched {
-		parts = append(parts, "patched")
-	}
-	return strings.Join(parts, "-")
-}
-
-func (s *suite) name() string { return strings.TrimSuffix(s.scenario.ID+"-"+s.variantName(), "-") }
-
-func (s *suite) recordingFile() string { return filepath.Join("testdata", s.name()+".txt") }
-
-func (s *suite) planWithSeed(seed uint64) []run { return s.planRuns(s, rand.New(rand.NewPCG(seed, 0))) }
-
-// mustParseSetup returns the setup that words describe, with the choices that stand for the
-// release. It panics if the words are invalid.
-func (s *suite) mustParseSetup(words string) engine.Setup {
-	u, err := s.scenario.Setup(words + " " + s.release)
-	if err != nil {
-		panic(err)
-	}
-	return u
-}
-
-// coversSetup reports whether a setup belongs to the suite. Each switch must be at its default, at the choice
-// for the release, or at a fix. A patched suite needs at least one fix, and an unpatched suite allows none.
-func (s *suite) coversSetup(u engine.Setup) bool {
-	hasFix := false
-	for _, sw := range s.scenario.Switches {
-		switch choice := u.Get(sw.Key); {
-		case sw.Version && slices.Contains(s.fixes, choice):
-			hasFix = true
-		case choice != sw.Choices[0].Key && !strings.HasSuffix(s.release, "="+choice):
-			return false
-		}
-	}
-	return hasFix == s.isPatched
-}
-
-// isAllPatched reports whether each component of a run has the patch of the report.
-func (s *suite) isAllPatched(n run) bool {
-	lacksPatch := func(a engine.Assignment) bool { return a.Choice != s.patchVersion() }
-	return !slices.ContainsFunc(s.componentVersions(s.mustParseSetup(n.setup)), lacksPatch)
 }

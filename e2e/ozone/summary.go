@@ -32,44 +32,47 @@ func (r *report) checkRecordings(folder string) (string, error) {
 	var failures []error
 	var listed []compared.Run
 	citable := citableRuns{}
-	total := recordingTotals{known: map[string]int{}, runs: map[string]int{}}
+	total := recordingTotals{known: map[string]int{}, runsByBuild: map[compared.Build]int{}}
 	for _, s := range r.suites {
 		rec, err := s.loadRecording(folder)
 		if err != nil {
 			failures = append(failures, err)
 			continue
 		}
-		res, err := r.compareRecording(rec, unchangedMachine)
+		res, err := s.compareRecording(rec, unchangedMachine)
 		if err = errors.Join(err, res.checkUnknownDifferences(), r.checkRequiredCellsChanged(res)); err != nil {
 			failures = append(failures, fmt.Errorf("%s: %w", s.name(), err))
 		}
 		total.add(s, rec, res)
 		citable.add(s, rec, res)
-		listed = append(listed, s.presetOutcomes(rec, res)...)
-	}
-	text := r.summaryText(total, listed)
-	for _, citation := range listCitations(r.scenario.Answer) {
-		if cited, err := citable.resolve(citation); err != nil {
-			failures = append(failures, err)
-		} else {
-			text += formatRecording(cited) + "\n"
+		if s.followUp == "" { // No preset has a follow-up.
+			listed = append(listed, s.presetOutcomes(rec, res)...)
 		}
 	}
-	return text, errors.Join(append(failures, r.checkKnownDifferencesOccur(total.known))...)
+	text := r.summaryText(total, listed)
+	cited, err := citable.resolveAll(r.scenario.Answer)
+	for _, c := range cited {
+		text += formatRecording(c) + "\n"
+	}
+	return text, errors.Join(append(failures, err, r.checkKnownDifferencesOccur(total.known))...)
 }
 
 // recordingTotals sums up the recordings of a report.
 type recordingTotals struct {
-	builds           []string
-	runs, known      map[string]int // by build, and by reason
-	patched, changes int
+	builds                 []compared.Build
+	runsByBuild            map[compared.Build]int
+	known                  map[string]int // the number of runs, by reason
+	runs, patched, changes int            // A recording of two builds counts once.
 }
 
 func (t *recordingTotals) add(s *suite, rec recording, res comparison) {
-	if !slices.Contains(t.builds, rec.version) {
-		t.builds = append(t.builds, rec.version)
+	for _, b := range rec.builds {
+		if !slices.Contains(t.builds, b) {
+			t.builds = append(t.builds, b)
+		}
+		t.runsByBuild[b] += len(rec.runs)
 	}
-	t.runs[rec.version] += len(rec.runs)
+	t.runs += len(rec.runs)
 	t.changes += res.changes
 	if s.isPatched {
 		t.patched += len(rec.runs)
@@ -81,25 +84,28 @@ func (t *recordingTotals) add(s *suite, rec recording, res comparison) {
 
 // summaryText returns the paragraphs of the report's page, one on a line.
 func (r *report) summaryText(total recordingTotals, listed []compared.Run) string {
-	var builds []string
-	for _, build := range total.builds {
-		builds = append(builds, sentences.Count(total.runs[build], "run", "runs")+" beside Ozone "+build)
+	var builds, declarations []string
+	for _, b := range total.builds {
+		builds = append(builds, sentences.Count(total.runsByBuild[b], "run", "runs")+" on "+spellOut(b))
+		declarations = append(declarations, "Build: "+formatBuild(b))
 	}
 	outcome := "No value differs."
 	if len(r.known) > 0 {
 		outcome = "They agree, except for " + sentences.Count(len(r.known), "known difference", "known differences") + "."
 	}
 	lines := []string{
-		fmt.Sprintf("This model went through %s, %d of them with a fix. The two were compared after each step, and those steps changed %s. %s",
-			strings.Join(builds, " and "), total.patched, sentences.Count(total.changes, "value", "values"), outcome),
+		fmt.Sprintf("This model went through %s beside real Ozone, %d of them with a fix. The two were compared after each step, and those steps changed %s. %s",
+			sentences.Count(total.runs, "run", "runs"), total.patched, sentences.Count(total.changes, "value", "values"), outcome),
+		"Code: " + strings.Join(builds, "; ") + ".",
 		"Real: " + r.real,
-		"Fixes: hooks in Ozone's methods, which are our implementation from the ticket's description, not its attachment. " + r.hooks,
-		"Mocked: " + r.mocked, "Not run: " + r.notRun,
+		"Fixes: " + r.fixed,
+		"Mocked: " + r.mocked,
+		"Not run: " + r.notRun,
 	}
 	for _, k := range r.known {
 		lines = append(lines, fmt.Sprintf("Differs in %s: %s", sentences.Count(total.known[k.reason], "run", "runs"), k.reason))
 	}
-	return strings.Join(append(lines, formatRuns(listed)...), "\n") + "\n"
+	return strings.Join(slices.Concat(lines, declarations, formatRuns(listed)), "\n") + "\n"
 }
 
 // presetOutcomes returns what a recording shows about each preset, such as whether Ozone reproduced it.
@@ -108,7 +114,7 @@ func (r *report) summaryText(total recordingTotals, listed []compared.Run) strin
 func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 	var all []compared.Run
 	entry := func(name string) compared.Run {
-		return compared.Run{Preset: name, Build: "Ozone " + rec.version, Patched: s.isPatched}
+		return compared.Run{Preset: name, Build: rec.buildNames(), Patched: s.isPatched, IsRealFix: s.realFix != ""}
 	}
 	for _, p := range s.scenario.Presets {
 		u, schedule, _ := s.scenario.Preset(p.Name)
@@ -119,7 +125,7 @@ func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 		}
 		patched, hasPatched := rec.findRun(p.Name + fixedSuffix)
 		patchedPasses := hasPatched && endsWith(patched, false)
-		if patchedPasses && s.violatesProperty(s.mustParseSetup(u.Words()), events, p.Headline) {
+		if patchedPasses && s.violatesProperty(s.mustAddChoices(u.Words()), events, p.Headline) {
 			fixed := entry(p.Name)
 			fixed.Fixed = true
 			all = append(all, fixed)

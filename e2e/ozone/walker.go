@@ -46,13 +46,34 @@ func (w *walker) applyEvent(code string) bool {
 	return reason == ""
 }
 
-// applyStep applies the events of a step, and reports whether the first one could happen.
-func (w *walker) applyStep(codes []string) bool {
-	happened := w.applyEvent(codes[0])
-	for _, code := range codes[1:] {
-		w.applyEvent(code)
+// takeStep applies an event, followed by all events that Ozone takes by itself, as early as the model allows.
+// It returns the codes of all those events, and reports whether the first one could happen.
+func (w *walker) takeStep(code string) (codes []string, happened bool) {
+	codes = []string{code}
+	if !w.applyEvent(code) {
+		return codes, false
 	}
-	return happened
+	for {
+		next := w.nextAutomaticEvent()
+		if next == "" {
+			return codes, true
+		}
+		codes = append(codes, next)
+		w.applyEvent(next)
+	}
+}
+
+// nextAutomaticEvent returns the code of the first event that Ozone takes by itself and the model allows, or "".
+func (w *walker) nextAutomaticEvent() string {
+	for i, e := range w.machine.Events() {
+		if !w.report.isAutomatic(w, e) {
+			continue
+		}
+		if _, _, reason := w.machine.Step(w.state, i); reason == "" {
+			return e.Code
+		}
+	}
+	return ""
 }
 
 func (w *walker) modelCells() cells {
@@ -72,20 +93,10 @@ func (w *walker) driverCells() cells {
 	return all
 }
 
-// planStep plans and applies a step: an event, followed by all events that Ozone takes by itself,
-// as early as the model allows.
+// planStep takes a step, and adds it to the plan.
 func (w *walker) planStep(code string) {
-	s := step{codes: []string{code}}
-	for happened := w.applyEvent(code); happened; {
-		choices := w.machine.Choices(w.state)
-		i := slices.IndexFunc(choices, func(c engine.Choice) bool { return c.Reason == "" && w.report.isAutomatic(w, c.Event) })
-		happened = i >= 0
-		if happened {
-			s.codes = append(s.codes, choices[i].Event.Code)
-			w.applyEvent(choices[i].Event.Code)
-		}
-	}
-	w.steps = append(w.steps, s)
+	codes, _ := w.takeStep(code)
+	w.steps = append(w.steps, step{codes: codes})
 }
 
 func (w *walker) plannedRun(name string) run { return run{name, w.setup.Words(), w.steps} }

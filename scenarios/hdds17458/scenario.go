@@ -77,6 +77,7 @@ func Scenario() *engine.Scenario {
 			"The Raft protocol: the log is fixed and every OM has all of it (with guard=on all of it that the leader has submitted).",
 			"The background task that removes delete markers from the FULL caches of buckets and volumes; no lookup of this model tells a marker there from an absent key.",
 			"One eviction thread per table: one event evicts a batch from all PARTIAL caches of an OM.",
+			"On master, a request that has failed queues no eviction (HDDS-13365). Here it queues one, as in release 2.2.0.",
 			"The permits of unflushed transactions: at ozone.om.unflushed.transaction.max.count, 10,000 unless set, Ratis' updater waits for a flush before it hands the next entry to the apply " +
 				"thread (OzoneManagerDoubleBuffer.acquireUnFlushedTransactions). No log here comes near it.",
 			"Locks. The model assumes that a flush needs no lock that DeleteBucket holds.",

@@ -136,7 +136,7 @@ func TestClaimStandsAboveThePremise(t *testing.T) {
 	if !hasPremise {
 		t.Error("the story lacks its premise")
 	}
-	wantText(t, "the claim", strings.Join(claimsOn(above), " "), "Stated limits", point.says, "Also seen on real Ozone 2.2.0.")
+	wantText(t, "the claim", strings.Join(claimsOn(above), " "), "Stated limits", point.says, "Also seen on real Ozone master 376c0bac.")
 }
 
 func TestClaimFromTheModelKeepsItsLabel(t *testing.T) {

@@ -5,10 +5,13 @@
 //	Reproduced on Ozone 2.2.0, unpatched: report, control.
 //	Replayed on Ozone 2.2.0, patched: patched, limit (the read arrives earlier).
 //	Not reproduced on Ozone master 78d5650c, patched: stuck.
-//	Fixed on Ozone 2.2.0, patched: report.
+//	Fixed on Ozone master 376c0bac, with the real fix: report.
 //
 // Notes of the last four forms list presets. A preset that is in none of them was not run.
 // "Replayed" means the same as "Reproduced", but does not suggest that the bug has survived the patch.
+// "patched" means the author's implementation of a fix, and "with the real fix" means the project's own code.
+//
+// A line "Build: …" may declare a [Build], in the form of [ParseBuild], above the lines that name it.
 package compared
 
 import (
@@ -23,7 +26,9 @@ type Comparison struct {
 	Notes   []Note // all further paragraphs, including those that list presets
 	Runs    []Run  // what those list
 
-	Recordings []Recording // which are not among the notes
+	// These are not among the notes.
+	Builds     []Build
+	Recordings []Recording
 }
 
 // Note is a paragraph such as "Mocked: SCM."
@@ -32,9 +37,12 @@ type Note struct{ Label, Text string }
 // Run says that a build of the real system went through a preset.
 type Run struct {
 	Preset string
-	Build  string // "Ozone 2.2.0", or "Ozone master 78d5650c"
-	// Patched reports whether a component ran a fix. That is our implementation, not the ticket's.
+	Build  string  // "Ozone 2.2.0", or "Ozone master 376c0bac and Ozone 2.2.0" if both gave the same recording
+	Builds []Build // what Build names
+	// Patched reports whether a component ran a fix.
 	Patched bool
+	// IsRealFix reports whether that fix was the project's own code, and not the author's implementation.
+	IsRealFix bool
 	// Reproduced reports whether the build did what the preset shows: its failure, or the absence of one.
 	Reproduced bool
 	// Fixed reports that a preset which shows the bug was run with the patch instead, and did not fail.
@@ -46,7 +54,7 @@ type Run struct {
 }
 
 var (
-	runsLabel = regexp.MustCompile(`^(Reproduced|Replayed|Not reproduced|Fixed) on (.+), (patched|unpatched)$`)
+	runsLabel = regexp.MustCompile(`^(Reproduced|Replayed|Not reproduced|Fixed) on (.+), (patched|unpatched|with the real fix)$`)
 	listedRun = regexp.MustCompile(`([\w-]+)(?: \(([^)]*)\))?`)
 )
 
@@ -56,7 +64,12 @@ func Parse(text string) Comparison {
 	c := Comparison{Summary: summary}
 	for line := range strings.Lines(rest) {
 		label, text, _ := strings.Cut(strings.TrimSpace(line), ": ")
+		if b, ok := ParseBuild(text); ok && label == buildLabel {
+			c.Builds = append(c.Builds, b)
+			continue
+		}
 		if r, ok := parseRecording(label, text); ok {
+			r.Builds = c.findBuilds(r.Build)
 			c.Recordings = append(c.Recordings, r)
 			continue
 		}
@@ -67,8 +80,14 @@ func Parse(text string) Comparison {
 		}
 		for _, listed := range listedRun.FindAllStringSubmatch(text, -1) {
 			c.Runs = append(c.Runs, Run{
-				Preset: listed[1], Change: listed[2], Build: head[2], Patched: head[3] == "patched",
-				Reproduced: head[1] == "Reproduced" || head[1] == "Replayed", Fixed: head[1] == "Fixed",
+				Preset:     listed[1],
+				Change:     listed[2],
+				Build:      head[2],
+				Builds:     c.findBuilds(head[2]),
+				Patched:    head[3] != "unpatched",
+				IsRealFix:  head[3] == "with the real fix",
+				Reproduced: head[1] == "Reproduced" || head[1] == "Replayed",
+				Fixed:      head[1] == "Fixed",
 			})
 		}
 	}

@@ -3,8 +3,24 @@ package compared_test
 import (
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"interleave/engine/report/compared"
 )
+
+// An author's file declares no build, so each text stays what it is.
+func TestUndeclaredBuildHasOnlyAName(t *testing.T) {
+	got := compared.Parse("A summary.\nBuild: by hand.\nReplayed on etcd 3.5 and a proxy, patched: limit.\n")
+	const name = "etcd 3.5 and a proxy"
+	want := compared.Comparison{
+		Summary: "A summary.",
+		Notes:   []compared.Note{{Label: "Build", Text: "by hand."}, {Label: "Replayed on " + name + ", patched", Text: "limit."}},
+		Runs:    []compared.Run{{Preset: "limit", Build: name, Builds: []compared.Build{{Name: name}}, Patched: true, Reproduced: true}},
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("Parse (-want +got):\n%s", diff)
+	}
+}
 
 func TestProseListsNoRuns(t *testing.T) {
 	for _, text := range []string{"", "Reproduced on Ozone 2.2.0, patched: report.", "A summary.\nReproduced on my laptop: twice.\n"} {

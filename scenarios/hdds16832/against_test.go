@@ -18,6 +18,7 @@ func testAgainstReference(t *testing.T, isSample bool) {
 		New: newReference, IsSample: isSample, Runs: 5, Steps: 50, AllCells: true,
 		Rare: map[string]string{
 			"peers=config cut=on crash=on": "st1.st2.st3.el1.ct1.el2.hl1.cx2.sd1",
+			"decommission=on":              "st1.bs2.r1-2.r1-2.c1.l2.cf1.cf2.cf2.bs3.r1-2.r1-3.r1-3.r1-3.c1.l2.l3.cf1.cf2.cf3.cf3.cf3.dc2",
 			"ratis=master":                 checkpointAtLogStart + ".n1-2",
 			"ratis=3-3-1":                  checkpointAtLogStart + ".r1-2",
 		},

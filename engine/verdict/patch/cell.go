@@ -22,8 +22,8 @@ const (
 	Worsens                  // the author says so, and a replay confirms it
 	Fails                    // a search has a counterexample
 	Unfinished               // a search has no result or stopped at a limit, or its counterexample only waits or reaches a bound
+	Unsearched               // only the patch's searches have led to the row, and none is planned for this version
 	Passes                   // every search is complete, and has found nothing
-	Unsearched               // only the patch's searches have led to the row, and none is planned for this fix
 	Inapplicable             // the model does not allow these versions in the row's settings, or lacks the property there
 )
 
@@ -34,11 +34,11 @@ func (s Sign) IsRegression() bool { return s == Adds || s == Worsens }
 func (s Sign) IsFailure() bool { return s.IsRegression() || s == Fails }
 
 // Mark returns the character that tells the sign without colour.
-func (s Sign) Mark() string { return [...]string{"✕", "✕", "✕", "?", "✓", "–", "–"}[s] }
+func (s Sign) Mark() string { return [...]string{"✕", "✕", "✕", "?", "–", "✓", "–"}[s] }
 
 // String returns the word beside the mark.
 func (s Sign) String() string {
-	return [...]string{"new", "worse", "fails", "unfinished", "passes", "not searched", "does not apply"}[s]
+	return [...]string{"new", "worse", "fails", "unfinished", "not searched", "passes", "does not apply"}[s]
 }
 
 // A Cell has the sign of one failure with one fix, and its evidence.
@@ -71,9 +71,16 @@ type Search struct {
 
 func (s Search) fails() bool { return s.Verdict.IsViolation() }
 
+func (s Search) onlyWaits() bool { return s.Verdict.Kind == verdict.Waiting }
+
 // passes reports whether the cell has a search for the same property and settings as s, which has found nothing.
 func (c Cell) passes(s Search) bool {
 	return slices.ContainsFunc(c.Searches, func(own Search) bool { return own.planned == s.planned && own.Verdict.Kind == verdict.Safe })
+}
+
+// lacks reports whether the cell passes the search s, or has no such property in those settings.
+func (c Cell) lacks(s Search) bool {
+	return c.passes(s) || !slices.ContainsFunc(c.Searches, func(own Search) bool { return own.planned == s.planned })
 }
 
 // judgeCell returns the cell of a row in the next column. The row has the cells of the earlier columns.
@@ -84,15 +91,15 @@ func (j *judge) judgeCell(row Row, column rollout.Column) Cell {
 			cell.Searches = append(cell.Searches, search)
 		}
 	}
-	failingWherePasses := func(other int) int {
-		return slices.IndexFunc(cell.Searches, func(s Search) bool { return s.fails() && other < len(row.Cells) && row.Cells[other].passes(s) })
+	failingUnlike := func(other int, isFree func(Cell, Search) bool) int {
+		return slices.IndexFunc(cell.Searches, func(s Search) bool { return s.fails() && other < len(row.Cells) && isFree(row.Cells[other], s) })
 	}
 	shown := slices.IndexFunc(cell.Searches, Search.fails)
-	if i := failingWherePasses(rollout.PatchColumn); i >= 0 {
+	if i := failingUnlike(rollout.PatchColumn, Cell.passes); i >= 0 {
 		cell.FailsBeyondPatch = true
 		shown = i
 	}
-	if i := failingWherePasses(rollout.UnpatchedColumn); i >= 0 {
+	if i := failingUnlike(rollout.UnpatchedColumn, Cell.lacks); i >= 0 {
 		return cell.failing(Adds, cell.Searches[i])
 	}
 	if len(row.Cells) > rollout.UnpatchedColumn && j.findWorseRun(row, column, &cell) {
@@ -102,9 +109,9 @@ func (j *judge) judgeCell(row Row, column rollout.Column) Cell {
 	switch {
 	case shown >= 0:
 		return cell.failing(Fails, cell.Searches[shown])
-	case cell.Searches == nil:
+	case cell.Searches == nil && row.Searches != nil:
 		cell.Sign = Inapplicable
-	case row.isUnlisted && len(row.Cells) > rollout.PatchColumn && !cell.Searches[0].HasResult:
+	case cell.Searches == nil, row.isUnlisted && !j.isSearched(cell.Searches[0].Setup):
 		cell.Sign = Unsearched
 	case slices.ContainsFunc(cell.Searches, isOpen):
 		cell.Sign = Unfinished
@@ -158,8 +165,7 @@ func (j *judge) findWorseRun(row Row, column rollout.Column, cell *Cell) bool {
 		return false
 	}
 	try := func(run address.Address, unpatched engine.Setup, unpatchedEvents engine.Schedule, property string) bool {
-		withFix := countNodes(fix.Violation(j.source.Replay(run.Setup, run.Schedule), property))
-		if withFix <= countNodes(fix.Violation(j.source.Replay(unpatched, unpatchedEvents), property)) {
+		if j.countNodes(run.Setup, run.Schedule, property) <= j.countNodes(unpatched, unpatchedEvents, property) {
 			return false
 		}
 		cell.Sign = Worsens
@@ -169,7 +175,8 @@ func (j *judge) findWorseRun(row Row, column rollout.Column, cell *Cell) bool {
 	}
 	// The author's run belongs to the first search. Where that passes, the run can only fail by reaching a bound.
 	first := cell.Searches[0]
-	if stated, ok := j.statedRun(row.Statement()); ok && first.Verdict.Kind != verdict.Safe {
+	isHarmless := first.Verdict.Kind == verdict.Safe || first.onlyWaits()
+	if stated, ok := j.statedRun(row.Statement()); ok && !isHarmless {
 		run, isFeasible := j.under(stated, column, row.Nodes)
 		if isFeasible && try(run, Without(stated.Setup), stated.Schedule, first.Answer.Name) {
 			return true
@@ -180,8 +187,9 @@ func (j *judge) findWorseRun(row Row, column rollout.Column, cell *Cell) bool {
 	})
 }
 
-// countNodes returns the number of nodes whose cells show a violation. That is at least 1 if there is a violation.
-func countNodes(violates fix.Answer, cells []string) int {
+// countNodes returns the number of nodes on which some events violate a property. That is at least 1 if they violate it.
+func (p *Plan) countNodes(setup engine.Setup, events engine.Schedule, property string) int {
+	violates, cells := fix.Violation(p.source.Replay(setup, events), property)
 	if violates != fix.Yes {
 		return 0
 	}

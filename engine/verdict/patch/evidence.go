@@ -77,6 +77,9 @@ func (w weigher) weigh(r replayedPoint) Point {
 		p.Real = RealRun{}
 		p.Missed = ""
 	}
+	if p.Doubt != "" && p.Group.Effect == Fixed {
+		p.Group.Effect = Unconfirmed
+	}
 	return p
 }
 
@@ -84,7 +87,11 @@ func (w weigher) weigh(r replayedPoint) Point {
 // a reason to doubt that, or "".
 func (w weigher) addFixEvidence(p *Point, r replayedPoint) string {
 	with := w.evidenceOf(r.Setup, r.Property)
-	without := w.evidenceOf(Without(r.Setup), r.Property)
+	baseline := Without(r.Setup)
+	if w.Table.Sets == nil { // the setup "patched" has no other version, but other settings
+		baseline = w.scenario.Default()
+	}
+	without := w.evidenceOf(baseline, r.Property)
 	if !p.HasRun() && without.Fails() && without.Found() {
 		p.Run = w.AtRest(address.Found(r.Setup, without.Schedule))
 	}
@@ -165,8 +172,15 @@ func (w weigher) checkTopic(r replayedPoint) string {
 		return "the patch adds it"
 	case r.Topic == answer.Worsens && hasRow && row.Patched().Sign == Fails:
 		return "no replay shows that the patch makes it worse"
+	case r.Topic == answer.Worsens && hasRow && row.Patched().Sign == Worsens && r.IsReal() && !w.isWorse(r.Run, r.Property):
+		return "no replay of its recording shows that the patch makes it worse"
 	case r.Topic == answer.Finds && preset.IsLimit() && preset.Tag() == "":
 		return "it is no finding of the model"
 	}
 	return ""
+}
+
+// isWorse reports whether a run violates a property on more nodes than it does unpatched.
+func (p *Plan) isWorse(run address.Address, property string) bool {
+	return p.countNodes(run.Setup, run.Schedule, property) > p.countNodes(Without(run.Setup), run.Schedule, property)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/answer"
 	"interleave/engine/explore/rollout"
@@ -65,12 +66,28 @@ func (r Result) groupOf(statement answer.Statement) Group {
 // statementOf returns a statement that stands in for the author of a row which only a search has found.
 func statementOf(row Row) answer.Statement {
 	says := row.Name
-	if run := row.Patched().Run; run.Scenario != nil {
-		if settings := fix.Settings(run.Setup, run.Scenario.Default()); settings != "" {
-			says += ", with " + sentences.Spell(run.Scenario, settings)
-		}
+	if run := row.Patched().Run; run.Scenario != nil && !row.isUnlisted {
+		says = withSettings(says, run.Setup)
 	}
 	return answer.Statement{Topic: answer.Leaves, Says: says, IsImplied: true}
+}
+
+// withSettings adds to the name of a failure the settings of a setup, unless those are the default ones.
+func withSettings(name string, setup engine.Setup) string {
+	if settings := describeSettings(setup, setup.Scenario().Default()); settings != "" {
+		return name + ", with " + settings
+	}
+	return name
+}
+
+// describeSettings names the choices other than versions in which a setup differs from another. A choice that several
+// nodes have stands once.
+func describeSettings(setup, base engine.Setup) string {
+	var all []string
+	for choice := range strings.SplitSeq(fix.Settings(setup, base), ", ") {
+		all = appendNew(all, sentences.Spell(setup.Scenario(), choice))
+	}
+	return sentences.JoinWithAnd(all)
 }
 
 // isUnstated reports whether the patch has the failure of a row, or may have it, and no point of the author says so.

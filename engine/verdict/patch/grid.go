@@ -72,7 +72,7 @@ func (j *judge) addConditions(rows []Row, column int) {
 				if cell.Sign != Passes || !row.HasProperty(property) {
 					continue
 				}
-				settings := "the settings have " + fix.Settings(failing.Cells[column].Run.Setup, cell.Searches[0].Setup)
+				settings := "the settings have " + describeSettings(failing.Cells[column].Run.Setup, cell.Searches[0].Setup)
 				cell.Unless = appendNew(cell.Unless, cmp.Or(failing.Condition(), settings))
 			}
 		}

@@ -12,32 +12,36 @@ type Effect int
 
 // The effects, in the order of a page.
 const (
-	NotFixed     Effect = iota // the ticket's bug, which the patch leaves
+	Reproduced   Effect = iota // the statement shows the ticket's bug
+	NotFixed                   // the ticket's bug, which the patch leaves
 	Fixed                      // only the unpatched version has it
+	Missing                    // the ticket's bug, which even the unpatched version lacks
 	Regression                 // the patch adds or worsens it
 	Undecided                  // a search is unfinished
+	Unconfirmed                // the author says that the patch fixes it, but the evidence does not
 	Left                       // both versions have it
 	Cost                       // the patch has a price that violates no property
 	OtherBug                   // both versions have it, and the patch is not about it
 	OtherFinding               // the model has found it, in a run that says nothing about the patch
 	Absent                     // neither version has it, but another fix may
 	OtherFix                   // the statement is about another version than the patch
-	Reproduced                 // the statement shows the ticket's bug
 	Note                       // the statement says nothing against the patch
 )
 
 var effectWords = [...]struct{ id, title string }{
+	Reproduced:   {"reproduced", "Reproduced"},
 	NotFixed:     {"not-fixed", "Not fixed"},
 	Fixed:        {"fixes", "Fixed"},
+	Missing:      {"missing", "Not reproduced"},
 	Regression:   {"worsens", "Added or made worse"},
 	Undecided:    {"undecided", "Not known yet"},
+	Unconfirmed:  {"unconfirmed", "Said to be fixed"},
 	Left:         {"leaves", "Left by the patch"},
 	Cost:         {"costs", "Costs"},
 	OtherBug:     {"other-bugs", "Other bugs"},
 	OtherFinding: {"finds", "Other findings"},
 	Absent:       {"absent", "Only with other fixes"},
 	OtherFix:     {"other-fixes", "Other fixes"},
-	Reproduced:   {"reproduced", "Reproduced"},
 	Note:         {"notes", "Notes"},
 }
 

@@ -58,7 +58,7 @@ type judge struct {
 	*Plan
 	found    fix.Found
 	skimmed  map[engine.Setup]explore.Result
-	isMissed bool // some setup that was asked for has no result
+	isMissed bool // some setup that was asked for has no complete result
 }
 
 func (p *Plan) newJudge(found fix.Found) *judge {
@@ -77,7 +77,7 @@ func (j *judge) search(setup engine.Setup) (explore.Result, bool) {
 		return r, true
 	}
 	r, ok = j.found(setup)
-	j.isMissed = j.isMissed || !ok
+	j.isMissed = j.isMissed || !ok || !r.Complete
 	return r, ok
 }
 

@@ -114,6 +114,8 @@ func (p *Plan) defaultStatements() (all []answer.Statement) {
 		says := "“" + p.declaration(patched, property).Title + "” holds"
 		if scope := fix.Scope(patched); scope != "" {
 			says += " (" + scope + ")"
+		} else if s.Settings != nil {
+			says += " in the settings of the setup “patched”"
 		}
 		add(answer.Fixes, says, "search "+patched.Name())
 	}

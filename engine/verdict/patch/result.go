@@ -66,6 +66,7 @@ func (j *judge) judgePatch() Result {
 	}
 	j.addSafeguards(&r)
 	j.addPatchedSetups(&r)
+	j.addTicketRun(&r)
 	j.addPartialUpgrades(&r)
 	r.Standing = standingOf(r.Rows)
 	r.IsUnfinished = r.IsUnfinished || slices.ContainsFunc(r.Rows, Row.isOpen)

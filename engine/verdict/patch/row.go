@@ -73,25 +73,40 @@ func (r Row) effect() Effect {
 		return NotFixed
 	case patched.IsRegression():
 		return Regression
+	case r.isStatedWait():
+		return OtherFinding
+	case patched == Unfinished, r.Unpatched().Sign == Unfinished, r.Unpatched().Sign == Unsearched:
+		return Undecided
 	case patched == Fails && r.Statement().Kind() == answer.OtherBug:
 		return OtherBug
 	case patched == Fails:
 		return Left
-	case patched == Unfinished, r.Unpatched().Sign == Unfinished:
-		return Undecided
 	case patched == Passes && r.Unpatched().Sign == Fails:
 		return Fixed
+	case r.IsTicketBug:
+		return Missing
 	}
 	return Absent
 }
 
+// isStatedWait reports whether the author tells of a failure, and the patch's searches have found only runs that wait.
+// In any other row, such a run may hide a failure, and so denies the patch its ✓.
+func (r Row) isStatedWait() bool {
+	searches := r.Patched().Searches
+	isWorse := func(s Search) bool { return s.Verdict.Kind != verdict.Safe && !s.onlyWaits() }
+	return r.Statement().IsAboutFailure() && slices.ContainsFunc(searches, Search.onlyWaits) && !slices.ContainsFunc(searches, isWorse)
+}
+
 // isOpen reports whether a further search could still change the patch's sign.
 func (r Row) isOpen() bool {
+	if r.isStatedWait() {
+		return false
+	}
 	return r.Group.Effect == Undecided || slices.ContainsFunc(r.Patched().Searches, func(s Search) bool {
 		isOpenUnpatched := func(other Search) bool {
 			return other.planned == s.planned && other.Verdict.Kind == verdict.Inconclusive && other.Answer.Verdict == engine.Unknown
 		}
-		mayBeAdded := s.fails() && !r.isUnlisted && slices.ContainsFunc(r.Unpatched().Searches, isOpenUnpatched)
+		mayBeAdded := s.fails() && slices.ContainsFunc(r.Unpatched().Searches, isOpenUnpatched)
 		return s.Verdict.IsOpen() || mayBeAdded
 	})
 }

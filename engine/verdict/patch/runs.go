@@ -38,7 +38,7 @@ func (p *Plan) under(run address.Address, column rollout.Column, nodes []string)
 // tree". Or its box may name a worse failure that follows. So the row's presets come first, and the ticket's run last.
 func (p *Plan) chooseRun(row Row, column rollout.Column, cell *Cell) {
 	restsOnRun := cell.Sign != Fails || cell.FailsBeyondPatch && row.Patched().Sign.IsFailure()
-	if restsOnRun || len(cell.Run.Schedule) == 0 {
+	if restsOnRun || cell.Searches == nil || len(cell.Run.Schedule) == 0 {
 		return
 	}
 	var fallback *Cell

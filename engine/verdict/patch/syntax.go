@@ -26,6 +26,12 @@ func checkSyntax(s *engine.Scenario, point answer.Statement) error {
 	if line := point.UnknownLine(pointKeys...); line != "" {
 		return fmt.Errorf("%q begins with none of %s", line, strings.Join(pointKeys, ", "))
 	}
+	switch {
+	case point.Has("if"), point.Has("note"):
+		return errors.New("if and note take words, on the same line")
+	case point.Value("default") != "":
+		return errors.New("default takes no value: write needs if the default settings lack the failure")
+	}
 	if step := point.Value("step"); step != "" {
 		if _, err := strconv.Atoi(step); err != nil {
 			return fmt.Errorf("step takes a number, and not %q", step)

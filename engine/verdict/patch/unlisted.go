@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/answer"
 	"interleave/engine/explore"
 	"interleave/engine/explore/rollout"
@@ -16,7 +17,9 @@ import (
 // unlistedRow returns the judged row of one property in the settings of a setup. nodes is that of [rollout.Failure].
 func (j *judge) unlistedRow(setup engine.Setup, property string, nodes []string) Row {
 	failure := rollout.Failure{Searches: []rollout.Search{{Base: Without(setup), Property: property}}, Nodes: nodes}
-	return j.judgeRow(Row{Failure: failure, isUnlisted: true}, j.mainColumns())
+	row := j.judgeRow(Row{Failure: failure, isUnlisted: true}, j.mainColumns())
+	row.Name = withSettings(row.Name, setup)
+	return row
 }
 
 // addSafeguards adds a row for each further property that the report requires of a fix, unless the patch keeps it.
@@ -58,7 +61,7 @@ func (p *Plan) patchedSetups(bug Row) (all []engine.Setup) {
 }
 
 // addPatchedSetups adds a row for each failure of the patch that no row or statement covers. In the settings of the
-// ticket's bug, that is any required property. Elsewhere it is only the ticket's property, or one that holds unpatched.
+// ticket's bug, that is any required property. Elsewhere it is only the ticket's property, or one that may be added.
 func (j *judge) addPatchedSetups(r *Result) {
 	bug := r.Rows[0]
 	for _, setup := range j.patchedSetups(bug) {
@@ -67,7 +70,7 @@ func (j *judge) addPatchedSetups(r *Result) {
 		isOfBug := slices.ContainsFunc(bug.Patched().Searches, func(s Search) bool { return s.Setup == setup })
 		for _, a := range result.Answers {
 			isBug := a.Name == bug.Searches[0].Property
-			if !a.Failed() || !isOfBug && !isBug && !j.holds(Without(setup), a.Name) {
+			if !a.Failed() || !isOfBug && !isBug && !j.mayAdd(setup, a) {
 				continue
 			}
 			if j.isCovered(r.Rows, setup, a.Name, isBug) || !j.counts(setup, a, isOfBug, isBug) {
@@ -79,6 +82,40 @@ func (j *judge) addPatchedSetups(r *Result) {
 			r.Rows = append(r.Rows, row)
 		}
 	}
+}
+
+// mayAdd reports whether a patched setup violates a property that is not known to be violated unpatched too. If the
+// unpatched setup is never searched, only a replay can tell. Such a setup does not count if it also changes other code,
+// as HDDS-17579 does to show the patch without an earlier fix.
+func (j *judge) mayAdd(setup engine.Setup, a explore.Answer) bool {
+	unpatched := Without(setup)
+	if j.isSearched(unpatched) {
+		r, _ := j.search(unpatched)
+		before, _ := r.Answer(a.Name)
+		return !before.Failed()
+	}
+	changesCode := func(sw engine.Switch) bool { return !sw.Version && !setup.Is(sw.Key, sw.Choices[0].Key) }
+	return !slices.ContainsFunc(j.scenario.Switches, changesCode) && !j.violates(unpatched, a.Schedule, a.Name)
+}
+
+// addTicketRun adds a row if the patch leaves the bug in the ticket's own run, whose settings may be too large to search.
+func (j *judge) addTicketRun(r *Result) {
+	setup, events, err := j.scenario.Preset(engine.ReportPresetName)
+	bug := r.Rows[0]
+	property := bug.Searches[0].Property
+	if err != nil || slices.ContainsFunc(bug.Patched().Searches, func(s Search) bool { return s.Setup == With(setup) }) {
+		return
+	}
+	isKnown := slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Group.Effect == NotFixed })
+	if isKnown || !j.violates(With(setup), events, property) {
+		return
+	}
+	row := Row{Group: Group{NotFixed, Unclassified}, isUnlisted: true}
+	row.Failure = rollout.Failure{Name: "the bug in the " + Ticket(j.scenario) + "’s run", IsTicketBug: true}
+	for _, versions := range []engine.Setup{Without(setup), With(setup)} {
+		row.Cells = append(row.Cells, Cell{Sign: Fails, Run: address.Of(j.scenario, versions, events), Property: property})
+	}
+	r.Rows = append(r.Rows, row)
 }
 
 // counts reports whether a violation in a patched setup needs a row. A run that only waits or reaches a bound is no
@@ -168,7 +205,7 @@ func (j *judge) addPartialUpgrades(r *Result) {
 // sideEffect returns the row that another fix than the patch adds to the grid: its most serious failure that the patch
 // lacks in the settings of the ticket's bug. ok is false if the fix has none, or fails the ticket's bug anyway.
 func (j *judge) sideEffect(rows []Row, column int) (row Row, ok bool) {
-	bug := rows[slices.IndexFunc(rows, func(r Row) bool { return r.IsTicketBug })]
+	bug := rows[slices.IndexFunc(rows, func(r Row) bool { return r.IsTicketBug && !r.isUnlisted })]
 	if bug.Cells[column].Sign.IsFailure() {
 		return row, false
 	}

@@ -1,6 +1,7 @@
 package patch
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +14,13 @@ import (
 
 func (r Result) sign(says string) fix.Sign {
 	return fix.Sign{Mark: r.Tone().Mark(), Tone: r.Tone(), Says: sentences.Spell(r.Scenario, says)}
+}
+
+// regressions returns the rows that the patch adds, and then those that it makes worse.
+func (r Result) regressions() []Row {
+	rows := r.RowsWith(Regression)
+	slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Compare(a.Patched().Sign, b.Patched().Sign) })
+	return rows
 }
 
 func (r Result) nameBug() string {
@@ -38,11 +46,11 @@ func (r Result) Headline() fix.Sign {
 	case PartlyFixed:
 		return r.sign("The patch fixes " + r.nameBug() + " with the default settings, but leaves it with others.")
 	case BugUndecided:
-		return r.sign("There is no answer yet: not all orders were searched.")
+		return r.sign("There is no answer yet: a search is unfinished or inconclusive.")
 	case NotReproduced:
 		return r.sign("No order searched has the bug, even unpatched.")
 	}
-	if regressions := r.RowsWith(Regression); regressions != nil {
+	if regressions := r.regressions(); regressions != nil {
 		return r.sign("The patch fixes " + r.nameBug() + ", but " + regressions[0].describeRegression() + ".")
 	}
 	return r.sign("The patch fixes " + r.nameBug() + " in every order searched.")
@@ -73,10 +81,12 @@ func (r Row) describeRegression() string {
 // Details returns the sentences that follow the headline: on further regressions, and on the failures that remain.
 func (r Result) Details() string {
 	var all []string
-	regressions := r.RowsWith(Regression)
+	regressions := r.regressions()
 	for i, row := range regressions {
-		if i > 0 || r.Standing != BugFixed {
+		if i > 0 {
 			all = append(all, "It also "+row.describeRegression()+".")
+		} else if r.Standing != BugFixed && !row.isSafeguard { // otherwise the headline names it
+			all = append(all, "The patch "+row.describeRegression()+".")
 		}
 	}
 	all = append(all, r.describeMention(regressions))
@@ -87,7 +97,7 @@ func (r Result) Details() string {
 		all = append(all, r.countRemaining())
 	}
 	if r.Standing == BugFixed && r.IsUnfinished {
-		all = append(all, "Other searches are unfinished.")
+		all = append(all, "Other searches are unfinished or inconclusive.")
 	}
 	if r.Standing == BugFixed && slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.isOtherBugOfPatch }) {
 		all = append(all, "Another bug remains.")
@@ -136,7 +146,7 @@ func (r Result) Summary() fix.Sign {
 
 // CardLine returns the headline in a few words. The report must have a patch.
 func (r Result) CardLine() fix.Sign {
-	regressions := r.RowsWith(Regression)
+	regressions := r.regressions()
 	switch {
 	case r.Standing == PartlyFixed:
 		return r.sign("Fixed only in some settings")
@@ -159,7 +169,7 @@ func (r Result) CardLine() fix.Sign {
 // Warning returns what a run that the patch fixes would hide, to follow "In other runs,". It returns "" unless the
 // patch is amber or red.
 func (r Result) Warning() string {
-	regressions := r.RowsWith(Regression)
+	regressions := r.regressions()
 	if r.Tone() == fix.Bad {
 		return sentences.Uncapitalize(r.Headline().Says)
 	}

@@ -31,8 +31,10 @@ type aboutView struct {
 
 // patchLines returns the lines on what the patch fixes and leaves.
 func (v aboutView) patchLines() []answerLine {
-	effects := []patch.Effect{patch.NotFixed, patch.Fixed, patch.Regression, patch.Undecided, patch.Left, patch.Cost, patch.OtherBug, patch.OtherFinding}
-	return linesOf(v.Answer.pointsWith(effects...))
+	standsElsewhere := func(p patch.Point) bool {
+		return p.Group.Effect == patch.Reproduced || p.Group.Effect == patch.OtherFix || p.Group.Effect == patch.Note
+	}
+	return linesOf(slices.DeleteFunc(slices.Clone(v.Answer.Points), standsElsewhere))
 }
 
 // canTryOwnPatch reports whether the drivers of real Ozone have recorded this report, and so can run a reader's patch.

@@ -146,13 +146,20 @@ func alternativeLines(g patch.Grid) (lines []fixLine) {
 		if i <= rollout.PatchColumn || column.IsFollowUp() {
 			continue
 		}
-		says := "Its searches are unfinished."
+		says := "Its searches are unfinished or inconclusive."
 		if sign := g.BugSign(i); sign.IsFailure() {
 			says = "Does not fix the bug."
 		} else if sign == patch.Passes {
 			says = "Fixes the bug."
+		} else if sign == patch.Unsearched {
+			says = "Was not searched in all settings that have the bug."
 		}
 		says += describeBeyondPatch(g, i)
+		for _, row := range g.Rows {
+			if guarantees := row.Cells[i].AsLongAs; guarantees != nil {
+				says += " It avoids " + sentences.Spell(s, row.Name) + " only as long as " + sentences.JoinWithAnd(guarantees) + "."
+			}
+		}
 		for _, row := range g.Closed(i) {
 			if g.BugSign(i) == patch.Passes {
 				says += " " + page.JoinNonEmpty(" ", "Also closes: "+sentences.Spell(s, row.Name)+".", strings.Join(row.Cells[i].Notes, " "))

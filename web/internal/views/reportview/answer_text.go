@@ -179,24 +179,18 @@ func (c comment) describeBounds() string {
 	return says
 }
 
-// formatPoints returns what the table lacks: the words and the command for each finding that is new to the ticket,
-// the costs and other bugs, and where the bug and its fix were shown.
+// formatPoints returns what the table lacks: the words and the command for each finding that is new to the ticket, and
+// where each other point was shown.
 func (c comment) formatPoints() (text string) {
 	build := c.mainBuild()
 	var news, known string
-	for _, line := range linesOf(c.Points) {
+	for _, line := range linesOf(c.commentedPoints()) {
 		var clauses []string
 		var commands string
 		for _, p := range line.points {
-			isOmitted := p.IsFurtherCase() || p.Topic == answer.FollowUp || p.Kind() == answer.Note && p.Value("short") == ""
-			isNew := p.IsNew() && p.Group.Effect != patch.OtherBug
-			isInTable := p.Group.Mention == patch.InTicket && p.Doubt == ""
-			switch {
-			case isOmitted, isInTable:
-				continue
-			case isNew:
+			if p.IsNew() && p.Group.Effect != patch.OtherBug {
 				news += c.bullet + c.escape(sentences.Sentence(describePoint(p, build))) + "\n" + c.formatCommand(p)
-			default:
+			} else {
 				clauses = append(clauses, describePoint(p, build))
 				commands += c.formatCommand(p)
 			}
@@ -212,6 +206,21 @@ func (c comment) formatPoints() (text string) {
 		text += c.formatLabel("Evidence") + "\n" + known
 	}
 	return text
+}
+
+// commentedPoints returns the points of a comment, sorted by their groups. A note on what the patch fixes joins those.
+func (a reportAnswer) commentedPoints() (all []patch.Point) {
+	for _, p := range a.Points {
+		if p.IsFurtherCase() || p.Topic == answer.FollowUp || p.Kind() == answer.Note && p.Value("short") == "" {
+			continue
+		}
+		if p.Group.Effect == patch.Note && p.Topic == answer.Fixes && p.Doubt == "" {
+			p.Group.Effect = patch.Fixed
+		}
+		all = append(all, p)
+	}
+	slices.SortStableFunc(all, func(a, b patch.Point) int { return cmp.Compare(a.Group.Effect, b.Group.Effect) })
+	return all
 }
 
 // formatCommand returns the command that replays a point which the ticket lacks, unless the comment has a link.

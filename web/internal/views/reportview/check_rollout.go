@@ -36,7 +36,7 @@ func (v checkView) patchAdvice() (advice remark) {
 			advice.says = noRollingUpgrade + ": " + sentences.Spell(v.Setup.Scenario(), row.Name) + "."
 			advice.href = v.counterexampleURL(row.Patched())
 			advice.isWarning = true
-			advice.more = page.JoinNonEmpty(" ", advice.more, describeSharers(v.Answer.Grid, row))
+			advice.more = page.JoinNonEmpty(" ", describeSharers(v.Answer.Grid, row), advice.more)
 			return advice
 		}
 	}

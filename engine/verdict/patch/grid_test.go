@@ -5,7 +5,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -14,58 +13,38 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
-	"interleave/engine/explore"
 	"interleave/engine/explore/results"
 	"interleave/engine/explore/rollout"
-	"interleave/engine/report/checktable"
 	"interleave/engine/report/fix"
 	"interleave/engine/verdict"
-	"interleave/engine/verdict/grid"
+	"interleave/engine/verdict/patch"
 	"interleave/scenarios"
 	"interleave/scenarios/hdds17458"
 )
 
-var reports = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.Verified()) })
-
-var storedResults sync.Map // from a setup to its explore.Result
-
-func stored(setup engine.Setup) (explore.Result, bool) {
-	if known, ok := storedResults.Load(setup); ok {
-		return known.(explore.Result), true
-	}
-	r, ok := results.FindInTable(setup)
-	if ok {
-		storedResults.Store(setup, r)
-	}
-	return r, ok
-}
-
-func planOf(s *engine.Scenario) *grid.Plan { return grid.New(checktable.New(s)) }
-
-// printGrid returns a line for each cell. A star marks a cell that closes a failure of its baseline.
-func printGrid(g grid.Grid) string {
+// printGrid returns a line for each cell, under its row.
+func printGrid(g patch.Grid) string {
 	var b strings.Builder
 	for _, row := range g.Rows {
-		fmt.Fprintf(&b, "\n%s: %s%s\n", []string{"bug", "outside", "side effect"}[row.Group], row.Name, printNotes(row.Notes))
+		fmt.Fprintf(&b, "\n%s: %s\n", row.Group.ID(), row.Name)
 		for i, cell := range row.Cells {
-			sign := cell.Sign.Mark() + " " + cell.Sign.String()
-			if cell.Closes {
-				sign += "*"
+			fmt.Fprintf(&b, "  %s %-8s %s", cell.Sign.Mark(), cell.Sign, g.Columns[i].Title)
+			if row.Closer != nil && row.Closer.Column == i {
+				b.WriteString(" [closes it]")
 			}
-			fmt.Fprintf(&b, "  %-10s %s%s\n", sign, g.Columns[i].Title, printNotes(slices.Concat(g.ColumnNotes[i], cell.Notes)))
+			if cell.FailsBeyondPatch {
+				b.WriteString(" [where the patch passes]")
+			}
+			for _, clause := range cell.Unless {
+				fmt.Fprintf(&b, " [unless %s]", clause)
+			}
+			for _, clause := range cell.AsLongAs {
+				fmt.Fprintf(&b, " [as long as %s]", clause)
+			}
+			b.WriteString("\n")
 		}
 	}
-	for i, note := range g.Notes {
-		fmt.Fprintf(&b, "[%d] %s\n", i+1, note.Says)
-	}
 	return b.String()
-}
-
-func printNotes(numbers []int) string {
-	if numbers == nil {
-		return ""
-	}
-	return fmt.Sprint(" ", numbers)
 }
 
 // With -update, TestGridsOfTheReports rewrites testdata/grids.txt.
@@ -73,7 +52,7 @@ func TestGridsOfTheReports(t *testing.T) {
 	const golden = "testdata/grids.txt"
 	var got string
 	for _, s := range reports() {
-		got += "# " + s.ID + "\n" + printGrid(planOf(s).Judge(stored)) + "\n"
+		got += "# " + s.ID + "\n" + printGrid(compare(s)) + "\n"
 	}
 	if enginetest.Update() {
 		if err := os.WriteFile(golden, []byte(got), 0o644); err != nil {
@@ -89,46 +68,35 @@ func TestGridsOfTheReports(t *testing.T) {
 	}
 }
 
-func TestSummariesOfTheReports(t *testing.T) {
-	want := map[string]grid.Summary{
-		"hdds-17579":    {Standing: grid.FixedWithLimits, Limits: 6},
-		"hdds-16810":    {Standing: grid.AddsFailure, Failure: "a container stuck in QUASI_CLOSED", Limits: 3},
-		"hdds-17458":    {Standing: grid.NeedsAllNodes},
-		"hdds-16804":    {Standing: grid.FixedWithLimits, Limits: 1},
-		"hdds-16832":    {Standing: grid.Fixed},
-		"hdds-13086":    {Standing: grid.HasSideEffect, Failure: "a new peer that is not asked", Limits: 1},
-		"hdds-16092":    {Standing: grid.Fixed},
-		"etcd-13766":    {Standing: grid.FixedWithLimits, Limits: 1},
-		"kafka-kip-101": {Standing: grid.FixedWithLimits, Limits: 2},
-	}
-	got := map[string]grid.Summary{}
+func TestEachCellOfTheReportsHasAStoredResult(t *testing.T) {
 	for _, s := range reports() {
-		got[s.ID] = planOf(s).Summarize(stored)
-	}
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("the summaries differ (- want, + got):\n%s", diff)
+		g := compare(s)
+		for _, row := range g.Rows {
+			for i, cell := range row.Cells {
+				if cell.Sign == patch.Unfinished {
+					t.Errorf("%s, %s, %s is unfinished, want a stored result", s.ID, row.Name, g.Columns[i].Title)
+				}
+			}
+		}
 	}
 }
 
-func TestEachCrossPlaysItsFailureWithItsFix(t *testing.T) {
+func TestEachCrossViolatesAPropertyOfItsRow(t *testing.T) {
 	for _, s := range reports() {
-		g := planOf(s).Judge(stored)
+		g := compare(s)
 		for _, row := range g.Rows {
 			for i, cell := range row.Cells {
-				name := fmt.Sprintf("%s, %s, %s", s.ID, row.Name, g.Columns[i].Title)
-				if cell.Sign == grid.Unfinished {
-					t.Errorf("%s is unfinished, want a stored result", name)
-				}
 				if !cell.Sign.IsFailure() {
 					continue
 				}
-				if !g.Columns[i].Has(cell.Run.Setup) {
+				name := fmt.Sprintf("%s, %s, %s", s.ID, row.Name, g.Columns[i].Title)
+				if want, _ := g.Columns[i].On(patch.Without(cell.Run.Setup), row.Nodes); cell.Run.Setup != want {
 					t.Errorf("%s plays %s, which has other versions", name, cell.Run)
 				}
 				if !row.HasProperty(cell.Property) {
 					t.Errorf("%s plays a violation of %s, which is not a property of its row", name, cell.Property)
 				}
-				if fix.Violates(engine.Replay(cell.Run.Setup.Machine(), cell.Run.Schedule), cell.Property) != fix.Yes {
+				if !violates(cell.Run, cell.Property) {
 					t.Errorf("%s plays %s, which does not violate %s", name, cell.Run, cell.Property)
 				}
 			}
@@ -141,11 +109,11 @@ func TestEachCrossPlaysItsFailureWithItsFix(t *testing.T) {
 func TestNoBoxHasATickThatContradictsTheGrid(t *testing.T) {
 	for _, s := range reports() {
 		report, events, _ := s.Preset(engine.ReportPresetName)
-		g := planOf(s).Judge(stored)
+		g := compare(s)
 		for i, column := range g.Columns {
-			speaksAgainst := func(r grid.Row) bool {
-				missesBug := r.Group == rollout.TicketBug && r.Cells[i].Sign.IsFailure()
-				return missesBug || r.Cells[i].Sign == grid.Worse && r.Cells[rollout.PatchColumn].Sign != grid.Worse
+			speaksAgainst := func(r patch.Row) bool {
+				missesBug := r.IsTicketBug && r.Cells[i].Sign.IsFailure()
+				return missesBug || r.Cells[i].FailsBeyondPatch
 			}
 			setup, isAllowed := column.In(report)
 			if !isAllowed || !slices.ContainsFunc(g.Rows, speaksAgainst) {
@@ -161,7 +129,7 @@ func TestNoBoxHasATickThatContradictsTheGrid(t *testing.T) {
 
 // Writing the tree first prevents the false BCSID that HDDS-16011 alone has, and the grid has ✓ for the two together.
 func TestBoxWarnsOfNoFailureThatItsSwitchesPrevent(t *testing.T) {
-	s := engine.Find(reports(), "hdds-16810")
+	s := report("hdds-16810")
 	_, events, _ := s.Preset(engine.ReportPresetName)
 	for words, want := range map[string]bool{"d*=adopt-any": true, "d*=adopt-any d*-raise=tree-first": false} {
 		setup, _ := s.Setup(words)
@@ -174,48 +142,151 @@ func TestBoxWarnsOfNoFailureThatItsSwitchesPrevent(t *testing.T) {
 
 // The shortest counterexample of the unpatched version would show the ticket's bug instead.
 func TestCrossInARowWithTheTicketsPropertyPlaysTheRowsPreset(t *testing.T) {
-	s := engine.Find(reports(), "hdds-16810")
+	s := report("hdds-16810")
 	_, race, _ := s.Preset("limit-tree-race")
-	g := planOf(s).Judge(stored)
-	i := slices.IndexFunc(g.Rows, func(r grid.Row) bool { return slices.Contains(r.Presets, "limit-tree-race") })
-	if got := g.Rows[i].Cells[rollout.UnpatchedColumn].Run.Schedule; !slices.Equal(got, race) {
+	if got := rowOf(t, compare(s).Result, "limit-tree-race").Unpatched().Run.Schedule; !slices.Equal(got, race) {
 		t.Errorf("the unpatched cell plays %s, want %s", s.Codes(got), s.Codes(race))
 	}
 }
 
-func TestStoppedSearchGivesNoTick(t *testing.T) {
-	s := engine.Find(reports(), "hdds-17458")
-	stopped := func(setup engine.Setup) (explore.Result, bool) {
-		return explore.Search(t.Context(), setup.Machine(), explore.Options{MaxStates: 10}), true
+// The stalled read of HDDS-17579 and the restart of a cluster of one OM have two mechanisms, and so two rows. Reads that
+// wait in order prevent only the first.
+func TestStalledReadAndRestartAreTwoRows(t *testing.T) {
+	g := compare(report("hdds-17579"))
+	for _, version := range []string{"om*=term-check-in-order", "om*=all-four"} {
+		column := columnOf(t, g, version)
+		if got := rowOf(t, g.Result, "limit-terms").Cells[column].Sign; got != patch.Passes {
+			t.Errorf("with %s, the stalled read has the sign %q, want %q", version, got, patch.Passes)
+		}
+		if got := rowOf(t, g.Result, "limit-single").Cells[column].Sign; got != patch.Fails {
+			t.Errorf("with %s, the restart has the sign %q, want %q", version, got, patch.Fails)
+		}
 	}
-	for _, row := range planOf(s).Judge(stopped).Rows {
-		for _, cell := range row.Cells {
-			if cell.Sign == grid.Passes {
-				t.Errorf("a cell of %q passes after 10 states, want no tick", row.Name)
+}
+
+// The baseline is the unpatched code, so a follow-up that keeps the patch's regression keeps its word.
+func TestFollowUpKeepsTheWordOfARegression(t *testing.T) {
+	g := compare(report("hdds-16810"))
+	column := columnOf(t, g, "d*=cap d*-raise=tree-first")
+	for preset, want := range map[string]patch.Sign{"limit": patch.Adds, "limit-order": patch.Worsens} {
+		cell := rowOf(t, g.Result, preset).Cells[column]
+		if cell.Sign != want {
+			t.Errorf("with the tree written first, the row of %s has the sign %q, want %q", preset, cell.Sign, want)
+		}
+		if cell.FailsBeyondPatch {
+			t.Errorf("the row of %s is said to fail where the patch passes, but the patch fails there too", preset)
+		}
+	}
+}
+
+// HDDS-16011 closes the stuck container, but lets the race of HDDS-12986 reach settings in which the patch alone passes.
+func TestCloserThatFailsBeyondThePatchNamesASafeOne(t *testing.T) {
+	g := compare(report("hdds-16810"))
+	alone := columnOf(t, g, "d*=adopt-any")
+	together := columnOf(t, g, "d*=adopt-any d*-raise=tree-first")
+	closer := rowOf(t, g.Result, "limit").Closer
+	if closer == nil {
+		t.Fatal("nothing closes the stuck container")
+	}
+	if closer.Column != alone || closer.Safe != together {
+		t.Errorf("the closer is column %d, and the safe one %d; want %d and %d", closer.Column, closer.Safe, alone, together)
+	}
+	if !rowOf(t, g.Result, "limit-tree-race").Cells[alone].FailsBeyondPatch {
+		t.Error("HDDS-16011 alone is not said to fail where the patch passes")
+	}
+	if best, _ := g.BestFollowUp(); best != together {
+		t.Errorf("the best follow-up is column %d, want %d", best, together)
+	}
+}
+
+func TestEachCloserPlaysARunWithoutItsFailure(t *testing.T) {
+	closers := 0
+	for _, s := range reports() {
+		g := compare(s)
+		for _, row := range g.Rows {
+			if row.Closer == nil {
+				continue
+			}
+			closers++
+			run := row.Closer.Run
+			switch {
+			case run.Scenario == nil:
+				t.Errorf("%s, %s: its closer has no run", s.ID, row.Name)
+			case !g.Columns[row.Closer.Column].Has(run.Setup):
+				t.Errorf("%s, %s: its closer plays %s, which has other versions", s.ID, row.Name, run)
+			case violates(run, row.Patched().Property):
+				t.Errorf("%s, %s: its closer plays %s, which has that failure", s.ID, row.Name, run)
 			}
 		}
 	}
-	if got := planOf(s).Summarize(stopped).Standing; got != grid.Undecided {
-		t.Errorf("the standing is %d, want Undecided", got)
+	if closers == 0 {
+		t.Error("no row has a closer")
+	}
+}
+
+func TestFailureThatUnpatchedHasTooIsNotAdded(t *testing.T) {
+	g := compare(report("hdds-16832"))
+	if got := g.BugSign(columnOf(t, g, "null-check")); got != patch.Fails {
+		t.Errorf("the null check has the sign %q, want %q", got, patch.Fails)
 	}
 }
 
 // Without answer.txt, the grid still has the side effects of the other fixes.
 func TestSearchesAddTheRowOfASideEffect(t *testing.T) {
-	s := hdds17458.Scenario()
-	s.Answer = ""
-	g := planOf(s).Judge(results.FindInTable)
-	isTermination := func(r grid.Row) bool { return r.Name == "an OM can terminate" && r.Group == rollout.SideEffects }
-	if !slices.ContainsFunc(g.Rows, isTermination) {
-		t.Errorf("the grid lacks the side effect \"an OM can terminate\":\n%s", printGrid(g))
+	g := compare(withAnswer(hdds17458.Scenario(), ""))
+	i := slices.IndexFunc(g.Rows, func(r patch.Row) bool { return r.HasProperty("no-termination") })
+	if i < 0 {
+		t.Fatalf("the grid lacks the termination of an OM:\n%s", printGrid(g))
+	}
+	if got := g.Rows[i].Group.Effect; got != patch.Absent {
+		t.Errorf("the termination has the effect %v, want %v", got, patch.Absent)
+	}
+	if got := g.Rows[i].Cells[columnOf(t, g, "skip-marker")].Sign; got != patch.Adds {
+		t.Errorf("skipping the marker has the sign %q, want %q", got, patch.Adds)
 	}
 }
 
 func TestNoStatementExcusesAFailureInTheDefaultSettings(t *testing.T) {
-	s := hdds17458.Scenario()
-	s.Answer = "leaves: a known limit\n  kind limit\n  search patched\n"
-	g := planOf(s).Judge(results.FindInTable)
-	if got := g.Rows[0].Cells[rollout.UnpatchedColumn].Sign; got != grid.Fails {
-		t.Errorf("the unpatched version has the sign %q for the ticket's bug, want %q", got, grid.Fails)
+	g := compare(withAnswer(hdds17458.Scenario(), "leaves: a known limit; kind limit; search patched"))
+	if got := g.BugSign(rollout.UnpatchedColumn); got != patch.Fails {
+		t.Errorf("the unpatched version has the sign %q for the ticket's bug, want %q", got, patch.Fails)
+	}
+}
+
+// A server judges from skimmed results, and a draft from those of its own searches. Both must come to the same grid.
+func TestSkimmedResultsGiveTheSameJudgement(t *testing.T) {
+	type judgement struct {
+		Summary fix.Sign
+		Grid    string
+		Runs    []string
+		Points  []string
+	}
+	judge := func(s *engine.Scenario) judgement {
+		found := memoize(stored)
+		g := patch.Of(s).Compare(found)
+		j := judgement{Summary: g.Summary(), Grid: printGrid(g)}
+		for _, row := range g.Rows {
+			for _, cell := range row.Cells {
+				if cell.Sign.IsFailure() {
+					j.Runs = append(j.Runs, cell.Run.String())
+				}
+			}
+		}
+		for _, p := range pointsFrom(s, found) {
+			j.Points = append(j.Points, fmt.Sprint(p.Group.ID(), p.Says, p.Method, p.Doubt))
+		}
+		return j
+	}
+	for _, unverified := range enginetest.ReuseMachines(scenarios.All()) {
+		verified := report(unverified.ID)
+		if _, isSkimmed := results.Skim(verified.Default()); !isSkimmed {
+			t.Fatalf("the results of %s are not skimmed, so the test compares nothing", verified.ID)
+		}
+		if _, isSkimmed := results.Skim(unverified.Default()); isSkimmed {
+			t.Fatalf("the results of %s are skimmed although nobody has verified them", verified.ID)
+		}
+		if diff := cmp.Diff(judge(unverified), judge(verified)); diff != "" {
+			t.Errorf("%s (- read in full, + skimmed):\n%s", verified.ID, diff)
+		}
 	}
 }

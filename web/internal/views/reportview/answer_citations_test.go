@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/verdict/patch"
 	"interleave/scenarios/hdds17579"
 	"interleave/web/internal/failures"
 	"interleave/web/internal/places"
@@ -53,9 +54,9 @@ func TestCitationsReplayNothingForOtherRuns(t *testing.T) {
 	}
 }
 
-func pointsWithRecordings(a reportAnswer) (all []answerPoint) {
-	for _, p := range a.points() {
-		if p.isReal() {
+func pointsWithRecordings(a reportAnswer) (all []patch.Point) {
+	for _, p := range a.Points {
+		if p.IsReal() {
 			all = append(all, p)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/report/fix"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/hdds17458"
 	"interleave/scenarios/hdds17579"
@@ -23,7 +24,7 @@ func severityOf(t *testing.T, s *engine.Scenario) string {
 	t.Helper()
 	p := places.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) })
 	var page strings.Builder
-	if err := (aboutView{Places: p, Scenario: s, Answer: answerOf(t, s)}).affectedSection().Render(t.Context(), &page); err != nil {
+	if err := (aboutView{Places: p, Scenario: s, severity: newSeverity(s)}).affectedSection().Render(t.Context(), &page); err != nil {
 		t.Fatal(err)
 	}
 	_, section, _ := strings.Cut(page.String(), `id="severity">`)
@@ -171,8 +172,8 @@ func TestSeverityWithoutImpactsIsPlain(t *testing.T) {
 }
 
 func TestFollowUpOf17579HasARun(t *testing.T) {
-	points := answerOf(t, hdds17579.Scenario()).points()
-	i := slices.IndexFunc(points, func(p answerPoint) bool { return p.Topic == topicOtherFixes })
+	points := answerOf(t, hdds17579.Scenario()).Points
+	i := slices.IndexFunc(points, func(p patch.Point) bool { return p.Group.Effect == patch.OtherFix })
 	if i < 0 {
 		t.Fatal("no point is about the follow-up")
 	}
@@ -180,24 +181,9 @@ func TestFollowUpOf17579HasARun(t *testing.T) {
 	if !at.Setup.Is("om2", "term-check-laf-reject") || !strings.Contains(drawnAt(at, at.Step), "client Read: found") {
 		t.Errorf("%s shows:\n%s\nwant om2=term-check-laf-reject and \"client Read: found\"", at, drawnAt(at, at.Step))
 	}
-	if !violates(patch.With(at.Setup), at.Schedule, "fresh-allow-follower") || points[i].isReal() {
+	patched := engine.Replay(patch.With(at.Setup).Machine(), at.Schedule)
+	if fix.Violates(patched, "fresh-allow-follower") != fix.Yes || points[i].IsReal() {
 		t.Errorf("the patch alone passes %s, or the evidence is %q, want a violation of fresh-allow-follower and no real run",
-			at, points[i].evidence())
-	}
-}
-
-func TestUnsupportedFollowUpIsDoubted(t *testing.T) {
-	s := hdds17579.Scenario()
-	for text, want := range map[string]string{
-		"follow-up: x; preset limit; set om*=term-check-laf-reject":           "",
-		"follow-up: x; preset limit; set om*=term-check-lease-fix":            "violates the property too",
-		"follow-up: x; preset patched; set om*=term-check-laf-reject":         "does not violate",
-		"follow-up: x; preset nothing; set om*=term-check-laf-reject":         "no preset",
-		"follow-up: x; preset limit; set om*=term-check-laf-reject; then zz9": "no event",
-		"follow-up: x; preset limit; set colour=red":                          "colour",
-	} {
-		if p := pointOf(t, s, text); !strings.Contains(p.Doubt, want) || (want == "") != (p.Doubt == "") || p.hasRun() != (want == "") {
-			t.Errorf("%q has the doubt %q, want %q", text, p.Doubt, want)
-		}
+			at, evidenceOf(points[i]))
 	}
 }

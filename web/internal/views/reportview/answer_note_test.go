@@ -5,58 +5,33 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/report/fix"
-	"interleave/scenarios/hdds17579"
+	"interleave/engine/verdict/patch"
 )
 
-// The stale leader-only read of HDDS-17579 needs a stalled thread, so only the grid shows it, as not reproduced. The read
-// without a hint is the control: it is a gap, and every summary has it.
+// The stale leader-only read of HDDS-17579 needs a stalled thread, so only the table of failures shows it, as not
+// reproduced. The read without a hint is the control: it is a gap, and each list of findings has it.
 func TestStalledReadIsOnlyANote(t *testing.T) {
-	const stalledRun = "p=limit-terms"
-	s := hdds17579.Scenario()
-	answer := answerOf(t, s)
-	points := answer.points()
-	i := slices.IndexFunc(points, func(p answerPoint) bool { return p.hasRun() && strings.Contains(p.Run.String(), stalledRun) })
+	const stalled, control = "limit-terms", "limit-no-hint"
+	v := checkOf(t, "hdds-17579")
+	for preset, want := range map[string]bool{stalled: false, control: true} {
+		isOfPreset := func(f patch.Finding) bool { return f.Value("preset") == preset }
+		if got := slices.ContainsFunc(v.Answer.Findings, isOfPreset); got != want {
+			t.Errorf("%s is among the findings: %v, want %v", preset, got, want)
+		}
+	}
+	i := slices.IndexFunc(v.gridView.rows, func(r gridRow) bool { return strings.Contains(r.href, "p="+stalled) })
 	if i < 0 {
-		t.Fatalf("no point of the Report links to %s", stalledRun)
+		t.Fatalf("no row links to %s", stalled)
 	}
-	note := points[i]
-	if note.Kind != fix.Note {
-		t.Errorf("the point has the kind %q, want %q", note.Kind, fix.Note)
+	if got := describeCondition(v.Answer.Scenario, v.gridView.rows[i].Row); !strings.Contains(got, "not reproduced") {
+		t.Errorf("the row has the condition %q, want it to say \"not reproduced\"", got)
 	}
-	if note.Doubt != "" {
-		t.Errorf("the point is doubted: %s", note.Doubt)
-	}
-	if !strings.Contains(note.Says, "thread stalls") {
-		t.Errorf("the point says %q, want it to name the stalled thread", note.Says)
-	}
-	if label := note.reservationLabel(); label != "" {
-		t.Errorf("the top of Report and Check lists the point as %q, want it not listed", label)
-	}
-	if strings.Contains(answer.Verdict.Says, "leader-only") {
-		t.Errorf("the verdict is %q, want no leader-only read in it", answer.Verdict.Says)
-	}
-	for _, f := range findings.Of(s) {
-		if strings.Contains(f.Sentence, "stall") {
-			t.Errorf("exports list the finding %q, want it omitted", f.Sentence)
+	for name, text := range map[string]string{"Jira": commentOf(v.Answer, jiraMarkup(), ""), "Markdown": commentOf(v.Answer, markdownMarkup(), "")} {
+		if strings.Contains(text, "p="+stalled) {
+			t.Errorf("%s replays %s, want no such command", name, stalled)
 		}
-	}
-	rows := checkOf(t, s.ID).gridView.rows
-	if !slices.ContainsFunc(rows, func(r gridRow) bool {
-		return strings.Contains(r.href, stalledRun) && strings.Contains(r.name, "not reproduced")
-	}) {
-		t.Errorf("the grid has no row that links to %s and says \"not reproduced\"", stalledRun)
-	}
-	summaries := map[string]string{
-		"Jira":     answer.Text(jiraMarkup(), ""),
-		"Markdown": answer.Text(markdownMarkup(), ""),
-	}
-	for name, summary := range summaries {
-		if strings.Contains(summary, stalledRun) {
-			t.Errorf("%s links to %s, want no such link", name, stalledRun)
-		}
-		if !strings.Contains(summary, "reads.no-hint") {
-			t.Errorf("%s does not link to the read without a hint", name)
+		if !strings.Contains(text, "reads.no-hint") {
+			t.Errorf("%s does not replay the read without a hint", name)
 		}
 	}
 }

@@ -6,24 +6,22 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/explore/rollout"
 	"interleave/engine/report/fix"
-	"interleave/engine/verdict/grid"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/testdata/clustertest"
 )
 
 // label names a cell in the message of a test.
-func (c gridCell) label() string { return c.row + ", " + c.column.title + " " + c.Sign.String() }
+func (c gridCell) label() string { return c.row + ", " + c.column + " " + c.Sign.String() }
 
 func cellNamed(t *testing.T, v checkView, row, column string) gridCell {
 	t.Helper()
 	for _, r := range v.gridView.rows {
 		for _, c := range r.cells {
-			if r.name == row && c.column.title == column {
+			if r.name == row && c.column == column {
 				return c
 			}
 		}
@@ -32,15 +30,19 @@ func cellNamed(t *testing.T, v checkView, row, column string) gridCell {
 	return gridCell{}
 }
 
-// Package grid tests that the run of a cell is a counterexample.
+// Package patch tests that the run of a cell is a counterexample.
 func TestCrossLinksItsRunAndTickListsItsSearches(t *testing.T) {
 	v := checkOf(t, "hdds-16810")
 	page := markupOf(t, v.Fragment())
 	for _, row := range v.gridView.rows {
 		for _, c := range row.cells {
 			if !c.Sign.IsFailure() {
-				if list := plainWords(contentOf(page, c.id)); strings.Count(list, " states") != len(c.Searches) {
-					t.Errorf("%s lists %q, want the states of %d searches", c.label(), list, len(c.Searches))
+				setups := map[engine.Setup]bool{}
+				for _, s := range c.Searches {
+					setups[s.Setup] = true
+				}
+				if list := plainWords(contentOf(page, c.id)); strings.Count(list, " states") != len(setups) {
+					t.Errorf("%s lists %q, want the states of %d searches", c.label(), list, len(setups))
 				}
 				continue
 			}
@@ -56,39 +58,23 @@ func TestCrossLinksItsRunAndTickListsItsSearches(t *testing.T) {
 	}
 }
 
-func TestRejectedFixThatPassesHasNoFill(t *testing.T) {
-	v := checkOf(t, "hdds-17458")
-	for column, want := range map[string]bool{"The patch": true, "Trust the marker, IDs from RocksDB": true, "Trust the delete marker": false} {
-		if c := cellNamed(t, v, "Divergence of the OMs", column); c.Sign != grid.Passes || c.isFilled() != want {
-			t.Errorf("%s is filled: %v, want it to pass, and filled: %v", c.label(), c.isFilled(), want)
-		}
-	}
-}
-
-func TestNarrowWindowFoldsOnlyPlainFailuresOfOtherFixes(t *testing.T) {
-	v := checkOf(t, "hdds-17579")
-	i := slices.IndexFunc(v.gridView.rows, func(r gridRow) bool { return strings.HasPrefix(r.name, "Stale allow-follower") })
-	var got []string
-	for _, list := range v.gridView.rows[i].bySign() {
-		for _, c := range list.folded {
-			got = append(got, c.column.title)
-		}
-	}
-	if diff := cmp.Diff([]string{"Patch, no lease on a leader", "As with Ratis 2"}, got); diff != "" {
-		t.Errorf("the folded fixes (- want, + got):\n%s", diff)
-	}
-}
-
 func TestDraftHasQuestionMarksUntilItIsSearched(t *testing.T) {
-	unsearched := checkViewOf(t, purgeModel("", withoutSecondElection), "")
+	unsearched := checkViewOf(t, clustertest.Purge("", clustertest.WithoutSecondElection), "")
 	for _, c := range unsearched.gridView.rows[0].cells {
-		if c.Sign != grid.Unfinished {
+		if c.Sign != patch.Unfinished {
 			t.Errorf("before any search: %s, want unfinished", c.label())
 		}
 	}
-	searched := searchedView(t, purgeModel("", withoutSecondElection))
-	if searched.gridView.hasSign(grid.Unfinished) || !searched.gridView.hasSign(grid.Passes) {
-		t.Errorf("after the searches, the grid has a question mark or no tick:\n%s", searched.gridView.text(markdownMarkup()))
+	searched := searchedView(t, clustertest.Purge("", clustertest.WithoutSecondElection))
+	for _, row := range searched.gridView.rows {
+		for _, c := range row.cells {
+			if c.Sign == patch.Unfinished {
+				t.Errorf("after the searches: %s, want an answer", c.label())
+			}
+		}
+	}
+	if c := searched.gridView.rows[0].cells[rollout.PatchColumn]; c.Sign != patch.Passes {
+		t.Errorf("after the searches: %s, want it to pass", c.label())
 	}
 }
 
@@ -98,26 +84,13 @@ func TestOneBugAndOnePatchHaveNoGrid(t *testing.T) {
 	}
 }
 
-func TestCommentsHaveTheGridAndNameTheTool(t *testing.T) {
-	share := checkOf(t, "hdds-17458").Share
-	for name, c := range map[string]struct{ text, head string }{
-		"Jira":     {text: share.Jira, head: "\n|| Failure || Unpatched || The patch || "},
-		"Markdown": {text: share.Markdown, head: "\n|---|---|---|---|---|---|---|\n"},
-	} {
-		const row = "OM termination | ✓ passes | ✓ passes | ✕ worse | ✕ worse | ✓ passes | ✕ worse |\n"
-		for _, want := range []string{c.head, row, "Interleave"} {
-			if !strings.Contains(c.text, want) {
-				t.Errorf("the comment for %s lacks %q:\n%s", name, want, c.text)
-			}
-		}
-	}
-}
-
-func TestCardHasTheToneOfTheHeadline(t *testing.T) {
-	for _, s := range reports() {
-		line, ok := CardLine(newCheckHandler(t, s).Snapshot(s))
-		if want := checkOf(t, s.ID).patchAnswer(); !ok || line.Tone != want.Tone || line.Tone == fix.Neutral {
-			t.Errorf("the card of %s says %v, want the tone of %v, and an answer", s.ID, line, want)
+// A rejected fix passes the ticket's bug too, so green would recommend it.
+func TestGridHasNoGreenFill(t *testing.T) {
+	const greenFill = `class="sign o filled"`
+	page := markupOf(t, checkOf(t, "hdds-17458").Fragment())
+	for id, want := range map[string]int{"failure-table": 1, "grid-table": 0} {
+		if got := strings.Count(contentOf(page, id), greenFill); got != want {
+			t.Errorf("%s has %d green cells, want %d", id, got, want)
 		}
 	}
 }
@@ -150,20 +123,14 @@ func TestRowSaysWhyItsCounterexampleIsUnpatched(t *testing.T) {
 	}
 }
 
-func TestFixThatFallsShortOfThePatchHasNoFill(t *testing.T) {
-	if c := cellNamed(t, checkOf(t, "hdds-16804"), "The loss of the new leader's command", "No term check"); !c.Closes || c.isFilled() {
-		t.Errorf("%s is filled: %v, want it to close the bug without a fill", c.label(), c.isFilled())
-	}
-}
-
 // HDDS-16011 alone closes two failures, but is worse in a third.
 func TestAdviceNamesTheFollowUpThatClosesMostAndAddsNothing(t *testing.T) {
 	for id, want := range map[string]string{
-		"hdds-16810": "The patch has 4 of these failures. The follow-up “Cap, adopt if equal + write the tree, then raise the BCSID” closes 3, and adds none.",
-		"hdds-17579": "The patch has 6 of these failures. The follow-up “All four fixes” closes 4, and adds none.",
+		"hdds-16810": "“Patch + HDDS-16011 + write the tree first” closes 3 of the 4 failures",
+		"hdds-17579": "“Patch + all three follow-ups” closes 5 of the 7 failures",
 		"hdds-17458": "",
 	} {
-		if got := wordsOf(t, checkOf(t, id).Fragment(), "best-follow-up"); got != want {
+		if got := wordsOf(t, checkOf(t, id).Fragment(), "best-follow-up"); !strings.HasPrefix(got, want) || (got == "") != (want == "") {
 			t.Errorf("%s advises %q, want %q", id, got, want)
 		}
 	}

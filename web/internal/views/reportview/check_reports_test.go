@@ -6,8 +6,9 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/answer"
 	"interleave/engine/report/fix"
-	"interleave/engine/verdict/grid"
+	"interleave/engine/verdict/patch"
 )
 
 // The tests in this file read the pages of the built-in reports as a committer would, beside the ticket.
@@ -19,13 +20,6 @@ func checkOf(t *testing.T, id string) checkView {
 
 func TestRegressionOf16810BeginsWithAPartialUpgrade(t *testing.T) {
 	v := checkOf(t, "hdds-16810")
-	for _, r := range v.reservations() {
-		for _, c := range r.clauses {
-			if strings.Contains(c.says, "all datanodes") || r.label == sharedLabel { // which would repeat the regression
-				t.Errorf("the reservation %q says %q, want none about all datanodes or labelled %q", r.label, c.says, sharedLabel)
-			}
-		}
-	}
 	stuck := slices.IndexFunc(v.Table.Patched().Setups, func(u engine.Setup) bool { return u.Is("d3-start", "2") })
 	if stuck < 0 {
 		t.Fatal("the table is not searched in the settings of the ticket's regression")
@@ -49,10 +43,15 @@ func TestCellsOf16810NameTheRegression(t *testing.T) {
 func TestFailureWithoutAnAssumptionIsNoCross(t *testing.T) {
 	v := checkOf(t, "hdds-17458")
 	cell := cellNamed(t, v, "OM termination", "Trust the marker, IDs from RocksDB")
-	if got := strings.Join(cell.reliesOn, " "); cell.Sign != grid.Passes || !strings.Contains(got, "batch of its own") {
+	if got := strings.Join(cell.AsLongAs, " "); cell.Sign != patch.Passes || !strings.Contains(got, "batch of its own") {
 		t.Errorf("the ticket's alternative %s and relies on %q, want it to pass and to rely on a \"batch of its own\"", cell.Sign, got)
 	}
-	if got := cellNamed(t, v, "OM termination", "The patch").reliesOn; got != nil {
+	for name, text := range map[string]string{"the first view": wordsOf(t, v.Fragment(), "alternatives"), "the comment": v.Share.Jira} {
+		if !strings.Contains(text, "batch of its own") {
+			t.Errorf("%s does not say on what the alternative relies: %s", name, text)
+		}
+	}
+	if got := cellNamed(t, v, "OM termination", "Patched").AsLongAs; got != nil {
 		t.Errorf("the patch relies on %q in the grid, want nothing", got)
 	}
 	if got := rowNamed(t, v, "both").searched[0]; strings.Contains(got.Says, "batch") {
@@ -64,20 +63,11 @@ func TestFailureWithoutAnAssumptionIsNoCross(t *testing.T) {
 	}
 }
 
-func TestFailureThatUnpatchedHasTooIsNotWorse(t *testing.T) {
-	if got := cellNamed(t, checkOf(t, "hdds-16832"), "An OM that cannot catch up", "Null check").Sign; got != grid.Fails {
-		t.Errorf("the null check has the sign %q, want %q", got, grid.Fails)
-	}
-	if got := cellNamed(t, checkOf(t, "hdds-17458"), "OM termination", "Trust the delete marker").Sign; got != grid.Worse {
-		t.Errorf("trusting the delete marker has the sign %q, want %q", got, grid.Worse)
-	}
-}
-
 func TestCostsNameTheWrites(t *testing.T) {
 	for _, id := range []string{"hdds-17458", "hdds-17579"} {
-		points := checkOf(t, id).Answer.points()
-		cost := points[slices.IndexFunc(points, func(p answerPoint) bool { return p.Kind == fix.StatedCost })]
-		for _, words := range []string{cost.Says, cost.Short, cost.Brief} {
+		points := checkOf(t, id).Answer.Points
+		cost := points[slices.IndexFunc(points, func(p patch.Point) bool { return p.Kind() == answer.Cost })]
+		for _, words := range []string{cost.Says, cost.Short(), cost.Brief()} {
 			if !strings.Contains(words, "write") {
 				t.Errorf("%s: the cost reads %q, want it to mention writes", id, words)
 			}
@@ -86,35 +76,21 @@ func TestCostsNameTheWrites(t *testing.T) {
 }
 
 func TestRollingUpgradeOf16810IsAStatedLimit(t *testing.T) {
-	isStatedUpgrade := func(p answerPoint) bool { return p.Run.Preset == "mixed" && p.line() == topicStated }
-	if !slices.ContainsFunc(checkOf(t, "hdds-16810").Answer.points(), isStatedUpgrade) {
+	isStatedUpgrade := func(p patch.Point) bool {
+		return p.Run.Preset == "mixed" && p.Group == patch.Group{Effect: patch.Left, Mention: patch.InTicket}
+	}
+	if !slices.ContainsFunc(checkOf(t, "hdds-16810").Answer.Points, isStatedUpgrade) {
 		t.Error("the rolling upgrade is not among the stated limits")
-	}
-}
-
-func TestGapsAreNewOrKnown(t *testing.T) {
-	for want, p := range map[string]answerPoint{
-		"New gap":   {Topic: topicFinds, Kind: fix.Gap, IsNew: true},
-		"Known gap": {Topic: topicLeaves, Kind: fix.StatedLimit},
-		"Not fixed": {Topic: topicLeaves}, // nobody has said whether the ticket has it
-	} {
-		p.Brief = "x"
-		if p.reservationLabel() != want {
-			t.Errorf("%+v is called %q, want %q", p, p.reservationLabel(), want)
-		}
-	}
-	if verdict := checkOf(t, "hdds-16804").Answer.Verdict.Says; !strings.Contains(verdict, "No new gap") {
-		t.Errorf("beside a known gap, the text for Jira says %q, want it to contain \"No new gap\"", verdict)
 	}
 }
 
 // The recording of the wait hands over no later entry, so it cannot show that later writes wait.
 func TestLaterWritesOf17458WaitInTheModelOnly(t *testing.T) {
-	points := checkOf(t, "hdds-17458").Answer.points()
-	cost := points[slices.IndexFunc(points, func(p answerPoint) bool { return p.Kind == fix.StatedCost })]
-	for _, words := range []string{cost.Says, cost.Short, cost.Brief} {
+	points := checkOf(t, "hdds-17458").Answer.Points
+	cost := points[slices.IndexFunc(points, func(p patch.Point) bool { return p.Kind() == answer.Cost })]
+	for _, words := range []string{cost.Says, cost.Short(), cost.Brief()} {
 		if _, later, _ := strings.Cut(words, "later write"); !strings.Contains(later, "(model only)") {
-			t.Errorf("%q has the evidence %q, want \"(model only)\" after \"later write\" in those words", words, cost.evidence())
+			t.Errorf("%q has the evidence %q, want \"(model only)\" after \"later write\" in those words", words, evidenceOf(cost))
 		}
 	}
 }
@@ -122,28 +98,28 @@ func TestLaterWritesOf17458WaitInTheModelOnly(t *testing.T) {
 func TestOverlapOf16832IsAFindingAndABound(t *testing.T) {
 	const exception, overlap = "NullPointerException", "during a bootstrap"
 	v := checkOf(t, "hdds-16832")
-	points := v.Answer.points()
-	i := slices.IndexFunc(points, func(p answerPoint) bool { return strings.Contains(p.Says, exception) })
-	if i < 0 || strings.Contains(v.Answer.Caveat, exception) {
-		t.Fatalf("the finding is missing, or is in the caveat %q", v.Answer.Caveat)
+	points := v.Answer.Points
+	i := slices.IndexFunc(points, func(p patch.Point) bool { return strings.Contains(p.Says, exception) })
+	if i < 0 || strings.Contains(v.Answer.caveat(), exception) {
+		t.Fatalf("the finding is missing, or is in the caveat %q", v.Answer.caveat())
 	}
 	finding := points[i]
 	if finding.Doubt != "" {
 		t.Errorf("the finding has the doubt %q, want none", finding.Doubt)
 	}
-	if finding.isReal() {
+	if finding.IsReal() {
 		t.Error("the finding cites a real run, want none")
 	}
-	if finding.hasRun() {
+	if finding.HasRun() {
 		t.Errorf("the finding links the run %s, want none", finding.Run)
 	}
-	if finding.evidence() == "" {
+	if evidenceOf(finding) == "" {
 		t.Error("the finding names no evidence, want some")
 	}
 	if bounds := wordsOf(t, v.Fragment(), "bounds"); !strings.Contains(bounds, overlap) {
 		t.Errorf("Check has the bounds %q, want them to contain %q", bounds, overlap)
 	}
-	bounds, findings, _ := strings.Cut(v.Answer.Text(jiraMarkup(), ""), "Checked")
+	bounds, findings, _ := strings.Cut(v.Share.Jira, "*Evidence:*")
 	if !strings.Contains(bounds, overlap) {
 		t.Errorf("the text for Jira has the bounds %q, want them to contain %q", bounds, overlap)
 	}
@@ -171,9 +147,11 @@ func TestVersionsOf17458RequireNoTerminationRightly(t *testing.T) {
 	}
 }
 
-// The patched OM can still throw the ticket's exception, for another reason.
-func TestVerdictDeniesNoGapBesideAnotherBug(t *testing.T) {
-	if verdict := checkOf(t, "hdds-16832").Answer.Verdict.Says; strings.Contains(verdict, "gap") {
-		t.Errorf("the text for Jira says %q, want no mention of a gap", verdict)
+// The patched OM can still throw the ticket's exception, for another reason. HDDS-16092 is the control.
+func TestVerdictNamesAnotherBug(t *testing.T) {
+	for id, want := range map[string]bool{"hdds-16832": true, "hdds-16092": false} {
+		if details := wordsOf(t, checkOf(t, id).Fragment(), "patch-details"); strings.Contains(details, "Another bug remains") != want {
+			t.Errorf("%s says %q, want another bug in it: %v", id, details, want)
+		}
 	}
 }

@@ -7,8 +7,9 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore/rollout"
 	"interleave/engine/report/fix"
-	"interleave/engine/verdict/grid"
+	"interleave/engine/verdict/patch"
 	"interleave/scenarios/hdds16832"
+	"interleave/scenarios/testdata/clustertest"
 )
 
 // The advice says that a node does not need the patch only together with the bounds in which that is true.
@@ -23,11 +24,11 @@ func TestNodeIsSparedOnlyWithinNamedBounds(t *testing.T) {
 		wantAdvice   string
 	}{
 		{
-			name: "no search has more elections", edit: withoutSecondElection,
+			name: "no search has more elections", edit: clustertest.WithoutSecondElection,
 			wantAdvice: "Only om2 and om3 need the patch, within these bounds: leader changes: 1.",
 		},
 		{
-			name: "the table has", edit: withoutSecondElection,
+			name: "the table has", edit: clustertest.WithoutSecondElection,
 			answer:     "table: two leader changes; settings elections=2\ntable: om1 may need it too.",
 			wantAdvice: "At least om2 and om3 need the patch. om1 may need it too.",
 		},
@@ -40,7 +41,7 @@ func TestNodeIsSparedOnlyWithinNamedBounds(t *testing.T) {
 			wantAdvice: "At least om2 and om3 need the patch.",
 		},
 	} {
-		v := searchedView(t, purgeModel(c.answer, c.edit))
+		v := searchedView(t, clustertest.Purge(c.answer, c.edit))
 		if got := wordsOf(t, v.Fragment(), "needed"); got != c.wantAdvice {
 			t.Errorf("%s: the advice is %q, want %q", c.name, got, c.wantAdvice)
 		}
@@ -59,23 +60,23 @@ func TestAnotherBugDoesNotHideWhichNodeIsEnough(t *testing.T) {
 }
 
 func TestFailureSharedWithThePatchIsNotGreen(t *testing.T) {
-	v := searchedView(t, purgeModel("table: two leader changes; settings elections=2", withoutSecondElection))
+	v := searchedView(t, clustertest.Purge("table: two leader changes; settings elections=2", clustertest.WithoutSecondElection))
 	for name, want := range map[string]fix.Tone{"only om2 and om3": fix.Warning, "all": fix.Warning} {
 		if got := rowNamed(t, v, name).searched[0]; got.Tone != want {
 			t.Errorf("%s has %+v, want the tone %q", name, got, want)
 		}
 	}
-	if got := v.gridView.rows[0].cells[rollout.PatchColumn+1]; got.column.title != "Idempotent purge" || got.Sign != grid.Passes {
-		t.Errorf("%q %s, want the idempotent purge to pass", got.column.title, got.Sign)
+	if got := v.gridView.rows[0].cells[rollout.PatchColumn+1]; got.column != "Idempotent purge" || got.Sign != patch.Passes {
+		t.Errorf("%q %s, want the idempotent purge to pass", got.column, got.Sign)
 	}
-	if answer := v.patchAnswer(); answer.Tone != fix.Warning {
-		t.Errorf("the answer is %v, want the tone %v", answer, fix.Warning)
+	if answer := v.Answer.Headline(); answer.Tone != fix.Bad {
+		t.Errorf("the answer is %v, want the tone %v", answer, fix.Bad)
 	}
 }
 
 func TestMixedVersionsAreBlamedOnlyForWhatTheyAdd(t *testing.T) {
 	const warning = "Do not upgrade one node at a time"
-	v := searchedView(t, purgeModel("fixes: x; search idempotent"))
+	v := searchedView(t, clustertest.Purge("fixes: x; search idempotent"))
 	section := wordsOf(t, v.Fragment(), "candidate-1")
 	for _, want := range []string{warning, "diverge", "only om1 and om3"} {
 		if !strings.Contains(section, want) {
@@ -90,12 +91,13 @@ func TestMixedVersionsAreBlamedOnlyForWhatTheyAdd(t *testing.T) {
 
 // TestPartialUpgradeThatViolatesAnotherProperty has a patch on om2 that relies on om1's.
 func TestPartialUpgradeThatViolatesAnotherProperty(t *testing.T) {
-	v := searchedView(t, purgeModel("", withoutSecondElection, func(s *engine.Scenario) {
+	v := searchedView(t, clustertest.Purge("", clustertest.WithoutSecondElection, func(s *engine.Scenario) {
+		build := s.Build
 		s.Build = func(setup engine.Setup) engine.Machine {
 			if setup.Is("om1", "shipped") && setup.Is("om2", "patched") {
 				setup, _ = setup.With(engine.Assignment{Key: "om2", Choice: "never"})
 			}
-			return buildPurge(setup)
+			return build(setup)
 		}
 	}))
 	got := wordsOf(t, v.Fragment(), "needed")

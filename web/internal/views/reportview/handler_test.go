@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/verdict"
 	"interleave/scenarios/hdds13086"
 	"interleave/scenarios/hdds17458"
 	"interleave/web/internal/failures"
@@ -99,7 +100,7 @@ func TestPagesBesideSearches(t *testing.T) {
 func TestFirstVisitorsShareTheTicketRuns(t *testing.T) {
 	s := hdds17458.Scenario()
 	h := newCheckHandler(t, s)
-	table := h.Snapshot(s).Table()
+	table := verdict.TableOf(s)
 	tables := make([]string, 8)
 	var visitors sync.WaitGroup
 	for i := range tables {
@@ -115,4 +116,15 @@ func TestFirstVisitorsShareTheTicketRuns(t *testing.T) {
 	if len(slices.Compact(tables)) != 1 {
 		t.Error("the visitors have built several tables")
 	}
+}
+
+// searchedView returns the Check page of a report without stored results, once the searches that it starts have ended.
+func searchedView(t *testing.T, s *engine.Scenario) checkView {
+	t.Helper()
+	h := newCheckHandler(t, s)
+	searchAll(t, h, s)
+	for _, setup := range verdict.TableOf(s).Setups() {
+		h.Pool.Wait(t.Context(), searches.FullKey(setup))
+	}
+	return h.newView(httptest.NewRequest(http.MethodGet, "/", nil), s.Default())
 }

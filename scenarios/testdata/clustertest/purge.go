@@ -1,21 +1,17 @@
-package reportview
+package clustertest
 
 import (
-	"net/http"
-	"net/http/httptest"
 	"slices"
 	"strings"
-	"testing"
 
 	"interleave/engine"
 	"interleave/engine/scene"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/kit/cluster"
-	"interleave/web/internal/searches"
 )
 
-// This file has a first model of HDDS-16795, as an author of another module would write it: a new leader purges a
-// key again. The patch holds with one leader change, and not with two. An idempotent purge holds with both.
+// This file has a third model, of HDDS-16795, as an author of another module would first write it: a new leader purges
+// a key again. The patch holds with one leader change, and not with two. An idempotent purge holds with both.
 
 type (
 	purgeNode struct {
@@ -31,8 +27,8 @@ type (
 	purgeTurn  = cluster.Turn[purgeNode, struct{}, purgeShared]
 )
 
-// purgeModel returns the report with an answer.txt, in which "; " begins an indented line.
-func purgeModel(answer string, edits ...func(*engine.Scenario)) *engine.Scenario {
+// Purge returns that model with an answer.txt, in which "; " begins an indented line.
+func Purge(answer string, edits ...func(*engine.Scenario)) *engine.Scenario {
 	s := engine.Scenario{
 		ID: "purge", Issue: "HDDS-16795", Draft: true, Title: "A new leader purges a key twice",
 		Switches: kit.Versions(kit.Replicas("om", 3),
@@ -57,8 +53,8 @@ func purgeModel(answer string, edits ...func(*engine.Scenario)) *engine.Scenario
 	return kit.Ready(s)
 }
 
-// withoutSecondElection leaves only the setups in which the patch holds.
-func withoutSecondElection(s *engine.Scenario) { s.Setups = s.Setups[:2] }
+// WithoutSecondElection leaves only the setups of [Purge] in which the patch holds.
+func WithoutSecondElection(s *engine.Scenario) { s.Setups = s.Setups[:2] }
 
 func buildPurge(setup engine.Setup) engine.Machine {
 	elections := int8(kit.NumberOf(setup, "elections"))
@@ -137,15 +133,4 @@ func noNodeHas(isWrong func(purgeNode) bool) func(*purgeState) engine.Reason {
 		}
 		return engine.Reason{}
 	}
-}
-
-// searchedView returns the Check page of a report without stored results, once the searches that it starts have ended.
-func searchedView(t *testing.T, s *engine.Scenario) checkView {
-	t.Helper()
-	h := newCheckHandler(t, s)
-	searchAll(t, h, s)
-	for _, setup := range h.Snapshot(s).Table().Setups() {
-		h.Pool.Wait(t.Context(), searches.FullKey(setup))
-	}
-	return h.newView(httptest.NewRequest(http.MethodGet, "/", nil), s.Default())
 }

@@ -75,7 +75,7 @@
 // # Follow-ups
 //
 // A statement that begins with "follow-up" replays a preset that fails with the patch, with a further change that
-// prevents that failure. "preset" names the run, "set" the versions, and the optional "then" appends events. The
+// prevents that failure. "preset" names the run, "set" the versions, and "then" and "recorded" are optional. The
 // follow-up is named after the choices that it sets. "headline" says what it does, and "short" follows the words "This
 // is the patch plus" at the end of a run. Run offers the smallest follow-up that helps after any failure. Of two
 // follow-ups that set equally many switches, put the smaller change first.

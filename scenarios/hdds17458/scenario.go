@@ -110,7 +110,7 @@ const (
 		"After a leader change, clients can see a bucket that they were told is deleted. " +
 		"Later requests succeed on one OM and fail on the other, such as creating the bucket again or deleting its volume. " +
 		repairs + " If the leader is the one that refuses, the client's retry makes the OMs agree again once it succeeds."
-	releases = "At least 2.2.0, on which we reproduced it. 1.4.1 to 2.1.1 have the same check and delete marker (read, not run). " +
+	releases = "At least 2.2.0. We reproduced it there and on master. 1.4.1 to 2.1.1 have the same check and delete marker (read, not run). " +
 		"The ticket names no release: it found the bug on commit a5814528."
 )
 

@@ -113,3 +113,17 @@ func fileCredit(s *engine.Scenario) Credit {
 	}
 	return c
 }
+
+// OfPatch says where the patch of a model comes from, and names the newest code on which it was run. It may return "".
+func OfPatch(s *engine.Scenario) string {
+	caveat := answer.Words(s.Answer, answer.Caveat)
+	for _, run := range compared.Parse(s.Compared).Runs {
+		switch {
+		case run.IsRealFix:
+			return strings.TrimSpace(caveat + " The real patch was run on " + run.Builds[0].Name + ".")
+		case run.Patched:
+			return strings.TrimSpace(caveat + " The model’s patch was run on " + run.Builds[0].Name + ".")
+		}
+	}
+	return caveat
+}

@@ -81,8 +81,8 @@ func (p *Plan) closingRun(row Row, column rollout.Column) (none address.Address)
 // unless that run fails with the patch, and passes with the follow-up.
 func (p *Plan) replayFollowUp(statement answer.Statement) (run address.Address, err error) {
 	s := p.scenario
-	if line := statement.UnknownLine("preset", "set", "then", "headline", "short"); line != "" {
-		return run, fmt.Errorf("%q is none of preset, set, then, headline and short with its value", line)
+	if line := statement.UnknownLine("preset", "set", "then", "headline", "short", "recorded"); line != "" {
+		return run, fmt.Errorf("%q is none of preset, set, then, headline, short and recorded with its value", line)
 	}
 	preset, ok := rollout.PresetOf(s, statement)
 	if !ok {

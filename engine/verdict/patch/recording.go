@@ -35,12 +35,13 @@ func (p *Plan) useRecording(r *replayedPoint) error {
 	// build never took. So accept a recording that still waits for its goal, if the point also cites a control run.
 	// The control shows that the wait was not just a passing one.
 	isStalled := r.Value("control") != "" && p.isUnmet(run, r.Property)
-	mustViolate := r.Topic != answer.Fixes && !isStalled && !rollout.IsCost(p.scenario, r.Statement)
+	mustPass := r.Topic == answer.Fixes || r.Topic == answer.FollowUp
+	mustViolate := !mustPass && !isStalled && !rollout.IsCost(p.scenario, r.Statement)
 	differs := func(sw engine.Switch) bool { return sw.Version && run.Setup.Get(sw.Key) != r.Setup.Get(sw.Key) }
 	switch {
 	case slices.ContainsFunc(p.scenario.Switches, differs):
 		return errors.New("its recording has other versions")
-	case r.Topic == answer.Fixes && p.violates(run.Setup, run.Schedule, r.Property):
+	case mustPass && p.violates(run.Setup, run.Schedule, r.Property):
 		return errors.New("its recording violates the property")
 	case mustViolate && !p.violates(run.Setup, run.Schedule[:run.Step], r.Property):
 		return errors.New("its recording does not violate the property")

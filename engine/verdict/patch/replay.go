@@ -40,8 +40,12 @@ func (p *Plan) replayPoints() (all []replayedPoint) {
 func (p *Plan) replayPoint(r *replayedPoint) (err error) {
 	s := p.scenario
 	if r.Topic == answer.FollowUp {
-		r.Run, err = p.replayFollowUp(r.Statement)
-		return err
+		if r.Run, err = p.replayFollowUp(r.Statement); err != nil || r.Value("recorded") == "" {
+			return err
+		}
+		r.Setup = r.Run.Setup
+		r.Property = rollout.PropertiesOf(s, r.Statement)[0]
+		return p.useRecording(r)
 	}
 	if err := checkSyntax(s, r.Statement); err != nil || r.Value("outside") != "" { // the latter has nothing to replay
 		return err

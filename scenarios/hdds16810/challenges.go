@@ -40,7 +40,7 @@ func challenges() []engine.Challenge {
 			Goal:      "In this run d3 reports a BCSID that covers a missing chunk. Give as few datanodes as possible another version, so that it does not.",
 			Allows:    "The order of events stays. An event that cannot happen is left out.",
 			Hints: [3]string{
-				"The proposed patch needs two datanodes. Another version needs one.",
+				"The patch needs two datanodes. Another version needs one.",
 				"The patch needs the container BCSID of the peer.",
 				"d3 should not raise its BCSID if the peer sends none.",
 			},

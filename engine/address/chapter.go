@@ -14,19 +14,19 @@ const maxChapterNumber = 99
 // Revealed is the value of Chapter.Answer if the reader asked for the right answer without guessing.
 const Revealed = "shown"
 
-// ShortVersion is the part of a path that leads to the short version of a walkthrough. No
-// chapter has it as its name.
+// ShortVersion stands where a lecture's name does in older links, which led to a short version of the walkthrough.
+// It may also end their path, so no chapter has it as its name.
 const ShortVersion = "short"
 
 // Chapter is the address of one chapter of a walkthrough, with the reader's progress in that chapter. Its link has
 // one of these forms:
 //
 //	/s/ID/walk/NAME [?] answer= k= | guess= [marks=] [tried=] [seen=] [d=]
-//	/s/ID/walk/short/NAME …
+//	/s/ID/walk/LECTURE/NAME …
 //	/s/ID/walk/N …
 //
-// The first form names the chapter, as in /walk/is-back. The second form is a chapter of the walkthrough's short
-// version. The third form is for older links, in which chapters had numbers. A walkthrough whose notes are in the
+// The first form names the chapter, as in /walk/is-back. The second form is a chapter as a part of a
+// lecture. The third form is for older links, in which chapters had numbers. A walkthrough whose notes are in the
 // link has another form: see [SharedNotes].
 //
 // A chapter may ask a question before it makes its move. The query says how far the reader has got:
@@ -43,7 +43,7 @@ type Chapter struct {
 	Scenario *engine.Scenario
 	N        int    // the chapter's number in an older link, from 1; 0 if there is none
 	Name     string // empty if N is set, or for the first chapter
-	Short    bool   // whether the chapter is in the short version of the walkthrough
+	Lecture  string // the name of the lecture that Next follows, if any
 	Answer   string
 	Guess    string
 	Marks    string // the keys of the cells of an experiment that the reader expects to fail, joined by "."
@@ -76,7 +76,7 @@ func (c Chapter) Plain() Chapter {
 }
 
 // IsSet reports whether the address names a chapter rather than the whole walkthrough.
-func (c Chapter) IsSet() bool { return c.N > 0 || c.Name != "" || c.Short }
+func (c Chapter) IsSet() bool { return c.N > 0 || c.Name != "" || c.Lecture != "" }
 
 // String returns the path and the query.
 func (c Chapter) String() string {
@@ -84,8 +84,8 @@ func (c Chapter) String() string {
 		return c.formatSharedNotesLink()
 	}
 	path := WalkthroughPath(c.Scenario)
-	if c.Short {
-		path += "/" + ShortVersion
+	if c.Lecture != "" {
+		path += "/" + c.Lecture
 	}
 	if name := c.nameOrNumber(); name != "" {
 		path += "/" + name
@@ -125,14 +125,34 @@ func ParseChapter(all []*engine.Scenario, path, query string) (Chapter, error) {
 	if chapter == SharedNotes {
 		return c, c.readSharedNotesQuery(query)
 	}
-	if rest, short := strings.CutPrefix(chapter+"/", ShortVersion+"/"); short {
-		c.Short = true
-		chapter = strings.TrimSuffix(rest, "/")
+	if chapter == ShortVersion {
+		c.Lecture = chapter
+		return c, c.readQuery(query)
 	}
+	c.Lecture, chapter = cutLecture(chapter, "/")
 	if chapter != "" && !c.readNameOrNumber(chapter) {
 		return c, &Fault{Missing, "A chapter of a walkthrough has a name, as in /walk/is-back, not " + engine.Quote(chapter) + ".", c.Scenario}
 	}
 	return c, c.readQuery(query)
+}
+
+// cutLecture splits "diverge/timing" into the names of a lecture and a chapter. If id has no such form, all of it is
+// the chapter.
+func cutLecture(id, separator string) (lecture, chapter string) {
+	lecture, chapter, _ = strings.Cut(strings.ToLower(id), separator)
+	if !isName(lecture) || chapter == "" {
+		return "", id
+	}
+	return lecture, chapter
+}
+
+// isName reports whether a text in lower case can be the name of a chapter or a lecture.
+func isName(text string) bool {
+	const longest = 100 // a name may come from a title
+	if text == "" || len(text) > longest {
+		return false
+	}
+	return text[0] >= 'a' && strings.Trim(text, "abcdefghijklmnopqrstuvwxyz0123456789-") == ""
 }
 
 // readNameOrNumber reads a name or an old number, and reports whether it is one.
@@ -142,8 +162,7 @@ func (c *Chapter) readNameOrNumber(id string) bool {
 		return n >= 1 && n <= maxChapterNumber
 	}
 	c.Name = strings.ToLower(id)
-	const longest = 100 // a name may come from a title
-	return len(id) <= longest && strings.Trim(c.Name, "abcdefghijklmnopqrstuvwxyz0123456789-") == "" && c.Name[0] >= 'a'
+	return isName(c.Name)
 }
 
 func (c *Chapter) readQuery(query string) error {
@@ -231,8 +250,8 @@ func (a *Address) readChapter(t string) error {
 	if t == "" {
 		return nil
 	}
-	c := Chapter{Scenario: a.Scenario}
-	id, short := strings.CutPrefix(t, ShortVersion+".")
+	lecture, id := cutLecture(t, ".")
+	c := Chapter{Scenario: a.Scenario, Lecture: lecture}
 	if !c.readNameOrNumber(id) {
 		return malformedLinkError(a.Scenario, "t is the name of a chapter, as in t=is-back, not %s.", engine.Quote(t))
 	}
@@ -240,7 +259,6 @@ func (a *Address) readChapter(t string) error {
 		a.Chapter = c.N
 		return nil
 	}
-	c.Short = short
 	a.Left = c
 	return nil
 }
@@ -249,8 +267,8 @@ func (a *Address) readChapter(t string) error {
 // this state.
 func (a Address) formatOriginChapter() string {
 	switch {
-	case a.Left.Name != "" && a.Left.Short:
-		return ShortVersion + "." + a.Left.Name
+	case a.Left.Name != "" && a.Left.Lecture != "":
+		return a.Left.Lecture + "." + a.Left.Name
 	case a.Left.Name != "":
 		return a.Left.Name
 	case a.Chapter > 0:

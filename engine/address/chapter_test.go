@@ -17,6 +17,7 @@ func TestChapter(t *testing.T) {
 		{"/s/hdds-17458/walk/short/is-back?utm_source=mail", "/s/hdds-17458/walk/short/is-back"},
 		{"/s/hdds-17458/walk/is-back?k=1&answer=shown", "/s/hdds-17458/walk/is-back?answer=shown&k=1"},
 		{"/s/hdds-17458/walk/is-back?guess=4b5a", "/s/hdds-17458/walk/is-back?guess=4b5a"},
+		{"/s/hdds-17458/walk/Diverge/is-back?k=0", "/s/hdds-17458/walk/diverge/is-back?k=0"},
 		{"/s/hdds-17458/walk/short", "/s/hdds-17458/walk/short"},
 		{"/s/hdds-17458/walk/07", "/s/hdds-17458/walk/7"},
 		{"/s/hdds-17458/walk", "/s/hdds-17458/walk"},
@@ -37,6 +38,7 @@ func TestChapter(t *testing.T) {
 	for link, says := range map[string]string{
 		"/s/hdds-17458/walk/0":                        `not "0"`,
 		"/s/hdds-17458/walk/100":                      `not "100"`,
+		"/s/hdds-17458/walk/a_b/c":                    `not "a_b/c"`,
 		"/s/hdds-17458/walk/a_b":                      `not "a_b"`,
 		"/s/hdds-17458/walk/short/0":                  `not "0"`,
 		"/s/hdds-17458/walk/is-back?p=report":         `not with "p=report"`,

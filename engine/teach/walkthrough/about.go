@@ -13,10 +13,9 @@ import (
 )
 
 // About holds the name and the flags of a chapter. They come from a line below its title, such as
-// "{{chapter is-back short was 10 11 came-back}}".
+// "{{chapter is-back was 10 11 came-back}}".
 type About struct {
 	Name        string   // in addresses; without one it comes from the title
-	Short       bool     // it is part of the short version
 	Summary     bool     // it sums up what the chapters before it have shown
 	Maintainers bool     // it comes after the summary, for those who work on the code
 	Overview    bool     // it shows the parts of Ozone in place of the diagram
@@ -35,7 +34,7 @@ var (
 	nonNameCharacters  = regexp.MustCompile(`[^a-z0-9]+`)
 )
 
-// parseChapterLine parses a line such as "{{chapter is-back short}}", which describes a chapter.
+// parseChapterLine parses a line such as "{{chapter is-back summary}}", which describes a chapter.
 func parseChapterLine(line string) (About, error) {
 	words := strings.Fields(strings.TrimSuffix(strings.TrimPrefix(line, aboutMark), "}}"))
 	if len(words) == 0 || !chapterNamePattern.MatchString(words[0]) {
@@ -43,12 +42,11 @@ func parseChapterLine(line string) (About, error) {
 	}
 	a := About{Name: words[0]}
 	if a.Name == address.ShortVersion {
-		return About{}, fmt.Errorf("a chapter cannot have the name %s, which leads to the short version: write another one", a.Name)
+		return About{}, fmt.Errorf("a chapter cannot have the name %s, which older links use: write another one", a.Name)
 	}
 	for i, word := range words[1:] {
 		switch word {
-		case "short":
-			a.Short = true
+		case address.ShortVersion: // older files have this option, which no longer means anything
 		case "summary":
 			a.Summary = true
 		case "maintainers":
@@ -60,7 +58,7 @@ func parseChapterLine(line string) (About, error) {
 		case "was":
 			return a, a.addOldNumbersAndNames(words[i+2:])
 		default:
-			return a, fmt.Errorf(`a chapter cannot be %q: write "short", "summary", "maintainers" or "was" with old numbers and names`, word)
+			return a, fmt.Errorf(`a chapter cannot be %q: write "summary", "maintainers" or "was" with old numbers and names`, word)
 		}
 	}
 	return a, nil

@@ -8,7 +8,7 @@
 // plain text, in which a backslash escapes the sign after it.
 //
 //	## A commit stores data and index
-//	{{chapter commit short}}
+//	{{chapter commit}}
 //
 //	A [[backend commit]] puts the writes of {{m1}} on disk.
 //	{{claims 13766-02}}
@@ -22,7 +22,6 @@
 //
 // {{chapter NAME}} gives the chapter's name in links. These options may follow it:
 //
-//   - short: the chapter is part of the short version.
 //   - summary: it ends the main part, with four lines: **Failure:** (or **Harm:**), **Cause:**,
 //     **Fix:** and **In general:**. It leads to the walkthrough's tasks. Without those, it leads to the first
 //     challenge that has a Solution, and then to the first one in the setup "patched".
@@ -157,4 +156,32 @@
 //
 // stories/primer.txt has the same format, and comes before all walkthroughs. The names of its chapters
 // begin with "primer-". A chapter with the option "overview" shows Ozone's components instead of the diagram.
+//
+// # A lecture
+//
+// stories/lectures/NAME.txt, in any scenario, is a lecture: chapters of several walkthroughs between chapters of its
+// own. It has a title, and then its chapters and its bugs in their running order. It has no commands.
+//
+//	{{bug hdds-17458 | is-back timing summary}}
+//	Ozone keeps files in [[bucket|buckets]].
+//
+// This teaches three chapters of a walkthrough. Choose them so that none needs a chapter that is left out. The text
+// below the line is optional, and replaces their first paragraph, which usually introduces the system.
+//
+//	## Does waiting help?
+//	{{chapter waiting}}
+//	{{beside hdds-17458 is-back | A caption. | Its second paragraph.}}
+//	{{beside hdds-17579 not-found}}
+//
+//	? Which replicas converge by themselves?
+//	- Those with the bucket = hdds-17458 | Both have finished the entry.
+//	- Those with the key = hdds-17579
+//
+//	This text appears once the reader has answered.
+//
+// A chapter of the lecture's own has the option "overview", or draws the last diagrams of chapters that the lecture
+// teaches, side by side. It may ask in which of those the replicas converge if the system is left alone. The models
+// decide that, and the answer shows the captions and the end of each tail.
+//
+// A server logs what is wrong with a lecture, and so do its pages. enginetest.Lectures also checks its text.
 package walkthrough

@@ -52,22 +52,6 @@ func (w *Walkthrough) Abouts() []About {
 	return all
 }
 
-// Version returns the short version of the walkthrough, with its chapters renumbered, if short is
-// set and there is one. Otherwise it returns w.
-func (w *Walkthrough) Version(short bool) *Walkthrough {
-	if !short || !slices.ContainsFunc(w.Chapters, func(c Chapter) bool { return c.Short }) {
-		return w
-	}
-	v := &Walkthrough{Title: w.Title, IsPrimer: w.IsPrimer}
-	for _, c := range w.Chapters {
-		if c.Short {
-			c.N = len(v.Chapters) + 1
-			v.Chapters = append(v.Chapters, c)
-		}
-	}
-	return v
-}
-
 // Main returns the number of chapters that are not for maintainers.
 func (w *Walkthrough) Main() int {
 	n := 0

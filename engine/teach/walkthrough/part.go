@@ -36,8 +36,15 @@ func partFromScene(s *engine.Scenario, scene engine.StoryPosition) Part {
 // NewPart returns a part with the state of an address and a text, for a walkthrough that has no
 // file. cells has the keys of the cells that the diagram brings forward.
 func NewPart(at address.Address, text string, cells ...string) Part {
-	trace := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step])
-	return Part{Text: text, At: at, shownCells: cells, trace: trace, view: trace.View(at.Step)}
+	return Part{Text: text, shownCells: cells}.movedTo(at)
+}
+
+// movedTo returns the part with another state. It keeps its text, and draws the same places.
+func (p Part) movedTo(at address.Address) Part {
+	p.At = at
+	p.trace = engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step])
+	p.view = p.trace.View(at.Step)
+	return p
 }
 
 // Since returns the step from which changes are shown when the reader goes from other to p. If p continues the run

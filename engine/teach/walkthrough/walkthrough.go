@@ -19,6 +19,8 @@ type Walkthrough struct {
 	Title    string
 	Chapters []Chapter
 	IsPrimer bool
+	// IsLecture says that this is a chapter of a lecture's own, which shows no single run.
+	IsLecture bool
 	// IsExplicit says that only what the author has chosen is outlined, or points at the diagram.
 	IsExplicit bool
 }
@@ -37,6 +39,7 @@ type Chapter struct {
 
 	Takeaway Takeaway
 	Versus   *Versus // nil: it draws one run
+	Panels   []Panel // what a lecture's own chapter draws, unless that is the map
 	// Experiment is nil if the chapter has none. Otherwise Before is where its runs begin, and Shown its point.
 	Experiment *Experiment
 }
@@ -147,16 +150,23 @@ func asks(b engine.Block) bool {
 	return b.Ask != "" || offersRivalOrder(b) || strings.Contains(b.Text, experimentMark)
 }
 
+// The time that a speaker needs for a chapter.
+const (
+	minutesToTell = 1
+	minutesToMove = 2
+	minutesToAsk  = 4
+)
+
 // speakingMinutes returns the time that a speaker needs for the blocks of a chapter.
 func speakingMinutes(chapter []engine.Block) int {
 	hasMove := func(b engine.Block) bool { return strings.Contains("\n"+b.Text, "\n"+movePrefix) }
 	switch {
 	case slices.ContainsFunc(chapter, asks):
-		return 4
+		return minutesToAsk
 	case slices.ContainsFunc(chapter, hasMove):
-		return 2
+		return minutesToMove
 	}
-	return 1
+	return minutesToTell
 }
 
 // parseStoryFile reads the file of a walkthrough. Its errors, and those of Read, begin with the

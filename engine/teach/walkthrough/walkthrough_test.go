@@ -208,7 +208,7 @@ func TestAbout(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []walkthrough.About{{Name: "back", Short: true, Was: []int{10, 11}, WasNamed: []string{"old"}}, {Name: "om2-saves-then"}}
+	want := []walkthrough.About{{Name: "back", Was: []int{10, 11}, WasNamed: []string{"old"}}, {Name: "om2-saves-then"}}
 	if diff := cmp.Diff(want, []walkthrough.About{w.Chapters[0].About, w.Chapters[1].About}); diff != "" {
 		t.Error(diff)
 	}
@@ -253,7 +253,7 @@ func TestFind(t *testing.T) {
 		{all: moved, at: address.Chapter{Name: "c"}, name: "c", exact: true},
 		{all: moved, at: address.Chapter{Name: "old"}, name: "c", exact: true},
 		{all: moved, at: address.Chapter{Name: "d"}, name: "d", exact: true},
-		{all: moved, at: address.Chapter{Short: true}, name: "a", exact: true},
+		{all: moved, at: address.Chapter{Lecture: address.ShortVersion}, name: "a", exact: true},
 		{all: plain, at: address.Chapter{N: 2}, name: "b", exact: true},
 		{all: plain, at: address.Chapter{N: 3}, name: "b", exact: false},
 	} {

@@ -20,6 +20,20 @@ const bookmarkStore = inRoom ? "sessionStorage" : "localStorage";
 /** @param {string} first the address of a walkthrough's first chapter */
 const bookmarkKey = (first) => `viz.lesson.${inRoom ? location.pathname : ""}${pathOf(first)}`;
 
+// The link of the bug that this tab is at in a lecture. Its report's Walkthrough leads there, and not out of the lecture.
+const lectureKey = `viz.lecture.${inRoom ? location.pathname : ""}`;
+
+/**
+ * Returns where this tab has left a lecture, if that is in the report of a walkthrough.
+ * @param {string} walkthrough the address of one of its chapters
+ * @returns {string | undefined}
+ */
+function findLecture(walkthrough) {
+  const link = recall(lectureKey, "sessionStorage");
+  const [report, chapter] = walkthrough.split("/walk/");
+  return chapter && link?.startsWith(`${report}/walk/`) ? link : undefined;
+}
+
 /**
  * Returns the bookmark of a walkthrough. One stored by release 0.14 or earlier has no grid, and gets this tab's grid.
  * @param {string} first the address of its first chapter
@@ -38,9 +52,12 @@ export function findBookmark(first) {
  */
 export function updateBookmark(moves = !inRoom) {
   if (root.dataset.waiting === "page") return; // a static site's placeholder has an empty grid
-  const { lesson, chapterLink, chapterNumber } = view()?.dataset ?? {};
+  const { lesson, chapterLink, chapterNumber, inLecture } = view()?.dataset ?? {};
   const link = document.getElementById("experiment")?.dataset.resume ?? chapterLink;
-  if (lesson && moves) remember(bookmarkKey(lesson), { link, number: Number(chapterNumber) }, bookmarkStore);
+  if (lesson && moves) {
+    remember(bookmarkKey(lesson), { link, number: Number(chapterNumber) }, bookmarkStore);
+    remember(lectureKey, inLecture === undefined ? null : link, "sessionStorage");
+  }
   if (queryOf(location.search).has("t")) return; // the address names the chapter to return to
   for (const section of document.querySelectorAll(".sections > a, a.section")) leadToBookmark(section);
 }
@@ -51,7 +68,7 @@ export function updateBookmark(moves = !inRoom) {
  */
 function leadToBookmark(section) {
   const plain = section.getAttribute("data-plain-link") ?? section.getAttribute("href") ?? "";
-  const link = findBookmark(plain)?.link;
+  const link = findLecture(plain) ?? findBookmark(plain)?.link;
   if (!link) return;
   const query = [link, plain].flatMap((url) => url.split("?").slice(1)).join("&");
   section.setAttribute("data-plain-link", plain);

@@ -58,15 +58,23 @@ export function offerLesson(url) {
 }
 
 /**
+ * Returns a name for the lecture, the primer or the walkthrough to which an address belongs.
+ * @param {string} url
+ */
+function lessonOf(url) {
+  const lecture = url.match(/\/walk\/([\w-]+)\//) ?? url.match(/[?&]t=([\w-]+)\./);
+  const isPrimer = /(\/walk\/|[?&]t=)primer-/.test(url);
+  return lecture?.[1] ?? `${reportOf(url)} ${isPrimer}`;
+}
+
+/**
  * Marks the lesson of an address in the teacher's menu, and unfolds its challenges.
  * @param {string} url
  */
 export function markLesson(url) {
-  /** @param {string} at */
-  const isPrimer = (at) => /(\/walk\/|[?&]t=)primer-/.test(at);
   for (const link of document.querySelectorAll("#course li > a")) {
     const href = link.getAttribute("href") ?? "";
-    const isCurrent = reportOf(href) === reportOf(url) && isPrimer(href) === isPrimer(url);
+    const isCurrent = lessonOf(href) === lessonOf(url);
     link.setAttribute("aria-current", `${isCurrent}`);
     link.nextElementSibling?.toggleAttribute("open", isCurrent);
   }

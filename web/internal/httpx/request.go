@@ -30,7 +30,11 @@ func (e *Env) ParseReturn(r *http.Request, query string) page.Return {
 	if err != nil {
 		return page.Return{}
 	}
-	return page.Return{Href: e.Href(a), Query: a.Query()}
+	back := page.Return{Href: e.Href(a), Query: a.Query()}
+	if a.Left.Lecture != "" {
+		back.Chapter = e.Path(a.Left.String())
+	}
+	return back
 }
 
 // extractReturnStep removes the parameter page.ReturnKey from a query, and returns the rest. That parameter names

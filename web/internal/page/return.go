@@ -15,8 +15,9 @@ const maxAddressLength = 12_000
 
 // Return is the step that a reader came from. The zero value means that there is none.
 type Return struct {
-	Href  string
-	Query string // of its address
+	Href    string
+	Query   string // of its address
+	Chapter string // the URL of the lecture's chapter from which the reader came to that step, if any
 }
 
 type returnKey struct{}
@@ -64,6 +65,8 @@ func (r Return) sectionURL(s NavLink) string {
 	switch section := Section(s.Label); {
 	case section == SectionStep && r.Href != "":
 		return r.Href
+	case section == SectionWalkthrough && r.Chapter != "":
+		return r.Chapter
 	case section == SectionCheck || section == SectionReport:
 		return r.Carry(s.Href)
 	}

@@ -3,6 +3,7 @@ package homeview
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/engine/address"
 	"interleave/engine/sentences"
@@ -36,9 +37,17 @@ func (h *Handler) editorLink() (link page.NavLink, ok bool) {
 // classOption is a walkthrough or a report with which a class can begin.
 type classOption struct{ title, note, link string }
 
-// teachableWalkthroughs returns the course in its order, and then the reports without a walkthrough.
+// teachableWalkthroughs returns the lectures, the course in its order, and then the reports without a walkthrough.
 func (h *Handler) teachableWalkthroughs() []classOption {
 	var all []classOption
+	for _, l := range places.Lectures(h.Places) {
+		var issues []string
+		for _, sc := range l.Bugs {
+			issues = append(issues, sc.Issue)
+		}
+		note := strings.Join(issues, ", ") + " · " + lengthInWords(len(l.Stops), l.Minutes())
+		all = append(all, classOption{"Lecture: " + l.Title, note, l.Stops[0].At.String()})
+	}
 	for _, l := range h.course {
 		sc := l.First.Scenario
 		t := classOption{"Primer: " + l.Title, describeLength(l), l.First.String()}
@@ -69,5 +78,9 @@ func describeLength(l walkthrough.CoursePart) string {
 			minutes += l.Minutes[i]
 		}
 	}
+	return lengthInWords(chapters, minutes)
+}
+
+func lengthInWords(chapters, minutes int) string {
 	return sentences.Count(chapters, "chapter", "chapters") + ", " + sentences.Count(minutes, "minute", "minutes")
 }

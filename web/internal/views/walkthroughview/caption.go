@@ -16,7 +16,7 @@ func (l shownChapter) isAtRest() bool { return !l.at.HasStep && !l.isReaderNote(
 // captionsShownStep reports whether the event of the step shown is the caption of the diagram. That is so in a reader's
 // note, and while a chapter's steps play, but only if the diagram draws the event's node.
 func (l shownChapter) captionsShownStep() bool {
-	if l.isAtRest() || l.Overview {
+	if l.isAtRest() || !l.drawsRun() {
 		return false
 	}
 	step := l.shownState().Step
@@ -37,7 +37,7 @@ func (l shownChapter) restingCaption() string {
 // timeline names it. A summary has no caption, since one step does not describe its two runs.
 func (l shownChapter) captionedStep() int {
 	played := l.playbackRange()
-	if !l.isAtRest() || l.Overview || l.Summary {
+	if !l.isAtRest() || !l.drawsRun() || l.Summary {
 		return 0
 	}
 	if played.to <= played.from {

@@ -36,6 +36,7 @@ type View struct {
 	Places   *places.Places
 	Replays  *replays.Cache
 	Course   []walkthrough.CoursePart // the walkthroughs in their order
+	Lectures []*walkthrough.Lecture   // including those with a mistake
 	OnPanic  func(*engine.Panic)      // is called if the model fails in a part of a page
 	pictures *sync.Map                // caches each chapter's picture, by pictureKey
 }
@@ -63,16 +64,21 @@ func (v View) chapter(whole *walkthrough.Walkthrough, at address.Chapter, link f
 	p.chapter.names = l.drawnNames(p.diagram.Scene)
 	p.Stepping = v.Places.Href(state)
 	p.Report = places.Report(v.Places, state.Setup, page.SectionWalkthrough, map[page.Section]string{page.SectionStep: p.Stepping})
+	if l.lecture != nil { // Check and Report lead back into the lecture
+		here := map[page.Section]string{page.SectionStep: p.Stepping, page.SectionWalkthrough: l.chapterURL(l.Chapter)}
+		back := page.Return{Href: p.Stepping, Query: state.Query()}
+		p.Report = places.Report(v.Places, state.Setup, page.SectionWalkthrough, here).Leaving(back, page.SectionCheck, page.SectionReport)
+	}
 	alone := run.Stamped()
 	alone.Left = address.Chapter{}
 	alone = alone.Stamped(alone.Digest) // stamp it again, because a stamp records the link's length, which has changed
 	p.Share.What = "This chapter"
 	p.Share.State = link(v.Places.Href(alone))
 	p.Summary = l.plainNarration() // for link previews
-	if whole.IsPrimer {
-		p.Issue = primerLabel
+	if label := kindLabel(whole); label != "" {
+		p.Issue = label
 		p.Heading = whole.Title
-		p.Report = page.Report{Issue: primerLabel, Title: whole.Title}
+		p.Report = page.Report{Issue: label, Title: whole.Title}
 	}
 	p.Title = fmt.Sprintf("%s · %s · Interleave", l.Title, p.Issue)
 	p.Say = l.screenReaderText()
@@ -113,6 +119,9 @@ func (l shownChapter) screenReaderText() string {
 	case l.at.Guess != "":
 		return "Now find out: " + stripTags(l.renderInline(l.Move.Text, l.Before))
 	}
+	if l.beginsBug() {
+		return page.Announcement(bugLabel(l.lecture, l.stop().Bug) + ": " + withFullStop(l.at.Scenario.Title))
+	}
 	return page.Announcement(l.chapterNumberLabel() + ": " + withFullStop(l.Title))
 }
 
@@ -125,12 +134,13 @@ func (p Page) scriptAttributes() templ.Attributes {
 		"data-way":        l.at.HasStep,
 		"data-experiment": l.Experiment != nil,
 		"data-trial":      l.shownTrial() != nil || l.votedTrial() != nil,
-		"data-narrated":   !l.isReaderNote() && !l.Overview,
+		"data-narrated":   !l.isReaderNote() && l.drawsRun(),
 	}
-	if i := l.courseIndex(); i >= 0 && !l.Maintainers { // the script remembers where the reader has stopped
+	if l.isListedInCourse() && !l.Maintainers { // the script remembers where the reader has stopped
 		n, _ := l.chapterNumber()
-		a["data-lesson"] = l.addressURL(l.Course[i].First)
+		a["data-lesson"] = l.addressURL(l.firstChapter())
 		a["data-chapter-link"] = l.chapterURL(l.Chapter)
+		a["data-in-lecture"] = l.stop().Bug > 0
 		a["data-chapter-number"] = n
 	}
 	return a

@@ -16,24 +16,35 @@ import (
 // primerPath is appended to the path of a scenario to give the URL of its primer's worksheet.
 const primerPath = "/primer"
 
-// primerLabel is shown for a primer where other walkthroughs show the issue key of their report.
-const primerLabel = "Primer"
-
 // courseIndex returns the position of the walkthrough in the course. It is -1 for one that was
-// built at run time.
+// built at run time, and in a lecture.
 func (l shownChapter) courseIndex() int {
+	if l.lecture != nil {
+		return -1
+	}
 	return slices.IndexFunc(l.Course, func(c walkthrough.CoursePart) bool {
 		return c.First.Scenario == l.at.Scenario && c.Title == l.whole.Title
 	})
 }
 
-// ozoneMap renders a map of Ozone's components, with a pin for each walkthrough of the course.
-func (v View) ozoneMap() templ.Component { return page.OzoneMap(places.MapPins(v.Places)) }
+// isListedInCourse reports whether the list of walkthroughs has the chapter's walkthrough or lecture.
+func (l shownChapter) isListedInCourse() bool { return l.lecture != nil || l.courseIndex() >= 0 }
+
+// ozoneMap renders a map of Ozone's components, with a pin for each bug of the lecture, or else of the course.
+func (l shownChapter) ozoneMap() templ.Component {
+	if l.lecture != nil {
+		return page.OzoneMap(places.LecturePins(l.Places, l.lecture))
+	}
+	return page.OzoneMap(places.MapPins(l.Places))
+}
 
 // courseLink returns the link to the list of walkthroughs, or to the start page if this is none of them.
 func (l shownChapter) courseLink() page.NavLink {
 	if i := l.courseIndex(); i >= 0 {
 		return places.WalkthroughsLink(l.Places, l.Course[i])
+	}
+	if l.lecture != nil {
+		return page.NavLink{Label: "All walkthroughs", Href: l.Places.Path(places.WalkthroughsPath)}
 	}
 	return page.NavLink{Label: "All reports", Href: l.Places.Path("/")}
 }
@@ -49,7 +60,8 @@ func (l shownChapter) nextWalkthrough() (next walkthrough.CoursePart, ok bool) {
 // offeredPrimer returns the primer that the first chapter of a walkthrough recommends, or false if there
 // is none.
 func (l shownChapter) offeredPrimer() (primer walkthrough.CoursePart, ok bool) {
-	if l.index > 0 || l.Asks() || l.whole.IsPrimer || l.courseIndex() < 0 {
+	_, hasPrevious := l.previousChapter()
+	if hasPrevious || l.Asks() || l.whole.IsPrimer || !l.isListedInCourse() {
 		return primer, false
 	}
 	system := systems.Of(l.at.Scenario).Name
@@ -62,7 +74,7 @@ func (l shownChapter) offeredPrimer() (primer walkthrough.CoursePart, ok bool) {
 
 // practiceURL returns the URL of step 0 of the run that the last main chapter shows.
 func (l shownChapter) practiceURL() string {
-	last := l.version.Chapters[max(0, l.version.Main()-1)]
+	last := l.whole.Chapters[max(0, l.whole.Main()-1)]
 	return l.Places.Href(last.Shown.At.At(0))
 }
 
@@ -96,9 +108,6 @@ func challengeLabel(c engine.Posed) string {
 // exitLinks returns the other links that the last chapter offers beside its main button.
 func (l shownChapter) exitLinks() []page.NavLink {
 	var links []page.NavLink
-	if l.at.Short {
-		links = append(links, l.otherVersionLink())
-	}
 	if next, hasNext := l.nextWalkthrough(); hasNext && l.linkAfterLastChapter().Href != l.addressURL(next.First) {
 		links = append(links, page.NavLink{Label: "Skip to the next walkthrough", Href: l.addressURL(next.First)})
 	}
@@ -109,17 +118,25 @@ func (l shownChapter) exitLinks() []page.NavLink {
 	return append(links, all)
 }
 
-// handoutURLs returns the addresses of the worksheet and the speaker's notes of a walkthrough.
-func (v View) handoutURLs(at address.Chapter, whole *walkthrough.Walkthrough) (worksheet, notes string) {
-	if whole.IsPrimer {
-		worksheet = v.Places.Path("/s/" + at.Scenario.ID + primerPath)
+// handoutURLs returns the addresses of the worksheet and the speaker's notes that have the chapter. A lecture has notes
+// of its own. Its bugs have the worksheets of their walkthroughs, and its own chapters have none.
+func (l shownChapter) handoutURLs() (worksheet, notes string) {
+	s := l.at.Scenario
+	if l.whole.IsPrimer {
+		worksheet = l.Places.Path("/s/" + s.ID + primerPath)
 		return worksheet, worksheet + "/notes"
 	}
-	return v.Places.Path(address.WalkthroughPath(at.Scenario)), v.Places.Notes(at.Scenario)
+	if !l.whole.IsLecture {
+		worksheet = l.Places.Path(address.WalkthroughPath(s))
+	}
+	if l.lecture != nil {
+		return worksheet, l.Places.Path(places.LectureNotesPath(l.lecture))
+	}
+	return worksheet, l.Places.Notes(s)
 }
 
 // notesURL returns the address of the speaker's notes on the chapter.
 func (l shownChapter) notesURL() string {
-	_, notes := l.handoutURLs(l.at, l.whole)
-	return notes + "#" + l.Name
+	_, notes := l.handoutURLs()
+	return notes + "#" + l.anchor()
 }

@@ -95,14 +95,14 @@ func (l shownChapter) isGoodRun() bool {
 	if l.Move == nil || l.Asks() {
 		return false
 	}
-	_, fresh, back := l.version.Chapters[2].First().Since(l.Shown)
+	_, fresh, back := l.whole.Chapters[2].First().Since(l.Shown)
 	return fresh || back
 }
 
 // beginsWithFailure reports whether the walkthrough opens by showing its failure. It tests whether the main part ends
 // with a summary, because every walkthrough with a summary opens that way.
 func (l shownChapter) beginsWithFailure() bool {
-	return l.version.Chapters[max(0, l.version.Main()-1)].Summary
+	return l.whole.Chapters[max(0, l.whole.Main()-1)].Summary
 }
 
 // onlyDrawnParts returns the part of a scene that a chapter's diagram shows.
@@ -173,6 +173,9 @@ func (l shownChapter) actingComponent() string {
 func (l shownChapter) renderDiagram(st *diagram.Diagram, id string) templ.Component {
 	if l.Overview {
 		return l.ozoneMap()
+	}
+	if l.Panels != nil {
+		return l.panelRow()
 	}
 	if l.showsVersus() {
 		return templ.Join(l.versusDiagrams(st, id), labelledValueList(l.undrawnValues(st.Scene)))
@@ -303,7 +306,7 @@ func (l shownChapter) spoilerCells() []string {
 	}
 	told := l.mentionedCells()
 	var hidden []string
-	for _, c := range l.version.Chapters[1:max(1, l.version.Main())] {
+	for _, c := range l.whole.Chapters[1:max(1, l.whole.Main())] {
 		for _, key := range answerCells(c) {
 			now := cellValue(l.Shown, key)
 			isAnswer := c.Ask != nil || now != cellValue(c.Before, key)
@@ -333,5 +336,5 @@ func cellValue(p walkthrough.Part, key string) string {
 
 // drawsFewPlaces reports whether this is a main chapter of a walkthrough whose author has arranged what is drawn.
 func (l shownChapter) drawsFewPlaces() bool {
-	return l.index < l.version.Main() && slices.ContainsFunc(l.version.Chapters, func(c walkthrough.Chapter) bool { return c.Shown.IsArranged() })
+	return l.index < l.whole.Main() && slices.ContainsFunc(l.whole.Chapters, func(c walkthrough.Chapter) bool { return c.Shown.IsArranged() })
 }

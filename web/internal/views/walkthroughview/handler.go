@@ -35,6 +35,7 @@ func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
 			Places:   env.Places,
 			Replays:  cache,
 			Course:   places.Course(env.Places),
+			Lectures: places.AllLectures(env.Places),
 			OnPanic:  env.Failures.Record,
 			pictures: &sync.Map{},
 		},
@@ -49,6 +50,7 @@ func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
 			h.primers[sc.ID] = sync.OnceValues(func() (*walkthrough.Walkthrough, error) { return walkthrough.ReadPrimer(sc) })
 		}
 	}
+	h.logLectureMistakes()
 	return h
 }
 
@@ -119,14 +121,14 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 	if at.Text != "" {
 		return resolveNotesChapter(at)
 	}
-	whole, err := h.loadWalkthrough(at.Scenario, walkthrough.InPrimer(at))
+	whole, at, err := h.loadChapters(at)
 	if err != nil {
 		return resolvedChapter{}, err
 	}
 	to, note, ok := resolve(at, whole)
 	if !ok {
 		detail := fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, engine.Quote(at.Name))
-		begin := page.NavLink{Label: "Begin the walkthrough", Href: h.FirstChapterURL(at.Scenario, at.Short)}
+		begin := page.NavLink{Label: "Begin the walkthrough", Href: h.FirstChapterURL(at.Scenario, false)}
 		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is nothing here", detail, begin)
 	}
 	return resolvedChapter{at: to, whole: whole, warning: note}, nil
@@ -135,7 +137,7 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 // WorksheetPage returns the handler of the printable page with all chapters.
 func (h *Handler) WorksheetPage() http.HandlerFunc {
 	at := func(c resolvedChapter) string {
-		worksheet, _ := h.view.handoutURLs(c.at, c.whole)
+		worksheet, _ := h.view.newShownChapter(c.whole, c.at).handoutURLs()
 		return worksheet
 	}
 	return h.handoutPage("worksheet", at, Handout.worksheet)
@@ -144,7 +146,7 @@ func (h *Handler) WorksheetPage() http.HandlerFunc {
 // NotesPage returns the handler of the speaker's notes.
 func (h *Handler) NotesPage() http.HandlerFunc {
 	at := func(c resolvedChapter) string {
-		_, notes := h.view.handoutURLs(c.at, c.whole)
+		_, notes := h.view.newShownChapter(c.whole, c.at).handoutURLs()
 		return notes
 	}
 	return h.handoutPage("speaker’s notes", at, Handout.notes)
@@ -163,23 +165,12 @@ func (h *Handler) handoutPage(name string, at func(resolvedChapter) string, rend
 		},
 		Canonical: at,
 		Document: func(r *http.Request, c resolvedChapter) templ.Component {
-			sheet := Handout{View: h.view, Scenario: c.at.Scenario, Whole: c.whole}
-			sheet.minutes = h.chapterMinutes(c)
+			sheet := h.view.newHandout(c.at.Scenario, c.whole)
 			sheet.Frame = h.Frame(sheet.issueLabel()+", "+name+" · Interleave", "stepping.css", "handout.css")
 			sheet.Here = h.PrintedURL(r, at(c))
 			return render(sheet)
 		},
 	})
-}
-
-// chapterMinutes returns the time that a speaker needs for each chapter of a walkthrough that has been read.
-func (h *Handler) chapterMinutes(c resolvedChapter) []int {
-	open := walkthrough.Open
-	if c.whole.IsPrimer {
-		open = walkthrough.OpenPrimer
-	}
-	contents, _ := open(c.at.Scenario) // any error would have come up when the walkthrough was read
-	return contents.Minutes
 }
 
 // parseChapter parses the chapter that the route names. Without one, the result has only the

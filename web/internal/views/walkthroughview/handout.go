@@ -1,6 +1,7 @@
 package walkthroughview
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -9,6 +10,7 @@ import (
 	"interleave/engine/systems"
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // Handout is a walkthrough to print: a worksheet, or a speaker's notes. It leaves out the chapters
@@ -18,16 +20,29 @@ type Handout struct {
 	View
 	Scenario *engine.Scenario
 	Whole    *walkthrough.Walkthrough
-	minutes  []int // by chapter
+	chapters []shownChapter // each before the reader's turn
+	minutes  []int          // by chapter
 }
 
-// issueLabel returns the issue key of the report, or "Primer".
-func (h Handout) issueLabel() string {
-	if h.Whole.IsPrimer {
-		return primerLabel
+// newHandout returns the handout of a scenario's walkthrough or primer, which has been read.
+func (v View) newHandout(s *engine.Scenario, whole *walkthrough.Walkthrough) Handout {
+	h := Handout{View: v, Scenario: s, Whole: whole}
+	contents := places.ContentsAt(v.Places, address.Chapter{Scenario: s, Name: whole.Chapters[0].Name})
+	for i, c := range whole.Chapters[:whole.Main()] {
+		h.addChapter(whole, address.Chapter{Scenario: s, Name: c.Name}, contents.Minutes[i])
 	}
-	return h.Scenario.Issue
+	return h
 }
+
+func (h *Handout) addChapter(whole *walkthrough.Walkthrough, at address.Chapter, minutes int) {
+	l := h.newShownChapter(whole, at)
+	l.isPrinted = true
+	h.chapters = append(h.chapters, l)
+	h.minutes = append(h.minutes, minutes)
+}
+
+// issueLabel returns the issue key of the report, "Primer" or "Lecture".
+func (h Handout) issueLabel() string { return cmp.Or(kindLabel(h.Whole), h.Scenario.Issue) }
 
 // worksheetTitle returns the title of the report, which names only the failure. The title of a walkthrough may
 // name the cause, which the worksheet asks for.
@@ -40,21 +55,14 @@ func (h Handout) worksheetTitle() string {
 
 // worksheetAndNotesLinks returns the links to the worksheet and to the speaker's notes.
 func (h Handout) worksheetAndNotesLinks() (worksheet, notes page.NavLink) {
-	worksheet.Href, notes.Href = h.handoutURLs(address.Chapter{Scenario: h.Scenario}, h.Whole)
+	worksheet.Href, notes.Href = h.chapters[0].handoutURLs()
 	worksheet.Label = "Worksheet"
 	notes.Label = "Speaker’s notes"
 	return worksheet, notes
 }
 
-// printedChapters returns the main chapters, each before the reader's turn.
-func (h Handout) printedChapters() (all []shownChapter) {
-	for _, c := range h.Whole.Chapters[:h.Whole.Main()] {
-		l := h.newShownChapter(h.Whole, address.Chapter{Scenario: h.Scenario, Name: c.Name})
-		l.isPrinted = true
-		all = append(all, l)
-	}
-	return all
-}
+// printedChapters returns a copy of the chapters, which callers may filter.
+func (h Handout) printedChapters() []shownChapter { return slices.Clone(h.chapters) }
 
 // worksheetChapters returns the main chapters that ask a question, or all if none does.
 func (h Handout) worksheetChapters() []shownChapter {
@@ -72,7 +80,7 @@ func (l shownChapter) afterTurn() shownChapter {
 }
 
 func (h Handout) totalMinutes() (sum int) {
-	for _, minutes := range h.minutes[:h.Whole.Main()] {
+	for _, minutes := range h.minutes {
 		sum += minutes
 	}
 	return sum

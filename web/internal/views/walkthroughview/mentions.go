@@ -36,7 +36,7 @@ func (names diagramNames) add(name string, r referent) {
 // drawnNames returns the names of the nodes and the introduced places of a scene. A place goes by
 // its title and its short name. Titles take precedence.
 func (l shownChapter) drawnNames(drawing scene.Scene) diagramNames {
-	if l.Overview || l.whole.IsExplicit {
+	if !l.drawsRun() || l.whole.IsExplicit {
 		return nil
 	}
 	names := diagramNames{}

@@ -42,8 +42,7 @@ func movedAnswer(at address.Chapter, whole *walkthrough.Walkthrough) (name strin
 // which the new chapter shows the same state as the link did. ok is false if that state is not known, or if the new
 // chapter does not play it.
 func findFormerState(at address.Chapter, whole *walkthrough.Walkthrough, index int) (same address.Chapter, ok bool) {
-	version := whole.Version(at.Short)
-	c := version.Chapters[index]
+	c := whole.Chapters[index]
 	digest := at.Digest
 	if digest == "" && !at.HasStep && !walkthrough.IsDetourKey(at.Answer) {
 		before, after := c.WasShowing[at.Name][0], c.WasShowing[at.Name][1]
@@ -65,8 +64,8 @@ func findFormerState(at address.Chapter, whole *walkthrough.Walkthrough, index i
 	}
 	var onTheWay []address.Chapter
 	for _, answer := range answers {
-		l := shownChapter{Chapter: c, whole: whole, version: version, index: index}
-		l.at = address.Chapter{Scenario: at.Scenario, Name: c.Name, Short: at.Short && version != whole, Answer: answer}
+		l := shownChapter{Chapter: c, whole: whole, index: index}
+		l.at = address.Chapter{Scenario: at.Scenario, Name: c.Name, Lecture: at.Lecture, Answer: answer}
 		if l.digest() == digest {
 			return l.at, true
 		}

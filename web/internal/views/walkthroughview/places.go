@@ -27,20 +27,19 @@ type picture struct {
 	isCauseKnown bool // an earlier chapter has marked the cause, so a question need not hide it
 }
 
-// A pictureKey names a chapter in the long or the short version of a walkthrough.
+// A pictureKey names a chapter of a walkthrough.
 type pictureKey struct {
-	whole   *walkthrough.Walkthrough
-	name    string
-	isShort bool
+	whole *walkthrough.Walkthrough
+	name  string
 }
 
 // picture returns the chapter's picture. It is cached, because computing it draws the scenes of the whole walkthrough.
 func (l shownChapter) picture() picture {
-	key := pictureKey{l.whole, l.Name, l.at.Short}
+	key := pictureKey{l.whole, l.Name}
 	find, _ := l.pictures.LoadOrStore(key, sync.OnceValue(func() picture {
 		found := l.findPicture()
 		found.labelled = labelledNodes(l.Chapter)
-		found.isCauseKnown = l.index > 1 && slices.ContainsFunc(l.version.Chapters[1:l.index], l.marksCause)
+		found.isCauseKnown = l.index > 1 && slices.ContainsFunc(l.whole.Chapters[1:l.index], l.marksCause)
 		return found
 	}))
 	return find.(func() picture)()

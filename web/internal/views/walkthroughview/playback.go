@@ -53,7 +53,7 @@ func (l shownChapter) playbackRange() playback {
 		if l.index == 0 {
 			return none
 		}
-		previous = l.version.Chapters[l.index-1].Shown
+		previous = l.whole.Chapters[l.index-1].Shown
 	}
 	if step, fresh, back := part.Since(previous); !fresh && !back {
 		return playback{from: step, to: end}
@@ -112,9 +112,9 @@ func (l shownChapter) playbackAttrsFor(at address.Chapter) templ.Attributes {
 }
 
 // nextButtonAttrs returns the playback attributes of the main button. It plays nothing if it only
-// skips to the end of the current playback.
+// skips to the end of the current playback, or leads to another walkthrough.
 func (l shownChapter) nextButtonAttrs(at address.Chapter) templ.Attributes {
-	if at == l.addressAfterPlayback() {
+	if at == l.addressAfterPlayback() || !l.isInWalkthrough(at) {
 		return nil
 	}
 	return l.playbackAttrsFor(at)

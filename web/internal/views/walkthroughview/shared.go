@@ -40,7 +40,7 @@ func (l shownChapter) notePlayback() playback {
 	to := l.Shown.At
 	w := playback{from: max(0, to.Step-maxPlaybackSteps), to: to.Step, isOptional: l.index == 0}
 	if l.index > 0 {
-		before := l.version.Chapters[l.index-1].Shown.At
+		before := l.whole.Chapters[l.index-1].Shown.At
 		w.from = max(w.from, notes.SharedSteps(before, to))
 		w.showsStart = before.Setup != to.Setup || before.Step != w.from
 	}
@@ -108,9 +108,9 @@ func (p notePage) diagramLegend() templ.Component {
 }
 
 // returnAddress returns the chapter to which a step page leads back. It is empty for a reader's
-// note: links have no room for notes, so static/js/teach/walks.js remembers that address.
+// note: links have no room for notes, so static/js/teach/walks.js remembers that address. A lecture's own chapter leads to no step.
 func (l shownChapter) returnAddress() address.Chapter {
-	if l.isReaderNote() {
+	if l.isReaderNote() || l.whole.IsLecture {
 		return address.Chapter{}
 	}
 	return l.at.Plain()

@@ -17,30 +17,28 @@ import (
 type shownChapter struct {
 	View
 	walkthrough.Chapter
-	whole, version *walkthrough.Walkthrough // the full walkthrough, and the long or short version being read
-	index          int                      // position in version.Chapters
-	at             address.Chapter
-	isPrinted      bool
-	names          diagramNames  // what the text can point at; nil in a handout
-	notedPlaces    []notes.Place // those that a reader's note points at
+	whole       *walkthrough.Walkthrough
+	index       int // position in whole.Chapters
+	at          address.Chapter
+	lecture     *walkthrough.Lecture // nil outside a lecture
+	position    int                  // in lecture.Stops
+	isPrinted   bool
+	names       diagramNames  // what the text can point at; nil in a handout
+	notedPlaces []notes.Place // those that a reader's note points at
 }
 
 func (v View) newShownChapter(whole *walkthrough.Walkthrough, at address.Chapter) shownChapter {
-	version := whole.Version(at.Short)
-	i, _ := walkthrough.Find(version.Abouts(), at)
-	return shownChapter{View: v, Chapter: version.Chapters[i], whole: whole, version: version, index: i, at: at}
+	i, _ := walkthrough.Find(whole.Abouts(), at)
+	l := shownChapter{View: v, Chapter: whole.Chapters[i], whole: whole, index: i, at: at}
+	l.lecture, l.position = walkthrough.FindStop(v.Lectures, at)
+	return l
 }
 
 // resolve returns the canonical address of the chapter that at refers to, with the chapter's name.
 // It drops the digest, and an answer or a step that the chapter no longer has. note is a warning if
 // an older link may have shown another state or question. ok is false for an unknown name.
 func resolve(at address.Chapter, whole *walkthrough.Walkthrough) (to address.Chapter, note string, ok bool) {
-	version := whole.Version(at.Short)
-	i, exact := walkthrough.Find(version.Abouts(), at)
-	if i < 0 && at.Short { // it is in the long version alone
-		at.Short = false
-		return resolve(at, whole)
-	}
+	i, exact := walkthrough.Find(whole.Abouts(), at)
 	if i < 0 {
 		return at, "", false
 	}
@@ -51,20 +49,19 @@ func resolve(at address.Chapter, whole *walkthrough.Walkthrough) (to address.Cha
 		return address.Chapter{Scenario: at.Scenario, Name: name}, questionChanged, true
 	}
 	if same, ok := findFormerState(at, whole, i); ok {
-		to, note = withFormerChoice(same, at, version.Chapters[i])
+		to, note = withFormerChoice(same, at, whole.Chapters[i])
 		return to, note, true
 	}
 	digest := at.Digest
-	isFormer := version.Chapters[i].Replaces(at)
+	isFormer := whole.Chapters[i].Replaces(at)
 	at.Digest = ""
-	if answersOtherQuestion(at, version.Chapters[i]) {
-		at = withoutChoice(at, version.Chapters[i])
+	if answersOtherQuestion(at, whole.Chapters[i]) {
+		at = withoutChoice(at, whole.Chapters[i])
 		note = strings.TrimSpace(note + " " + questionChanged)
 	}
 	at.N = 0
-	at.Name = version.Chapters[i].Name
-	at.Short = at.Short && version != whole
-	l := shownChapter{Chapter: version.Chapters[i], whole: whole, version: version, index: i, at: at}
+	at.Name = whole.Chapters[i].Name
+	l := shownChapter{Chapter: whole.Chapters[i], whole: whole, index: i, at: at}
 	if l.asksOnlyOrder() { // an older link may hold the answer to a question that has been removed
 		if l.at.Guess != ownOrderGuess || l.at.Answer == "" {
 			l.at.Guess = ""
@@ -233,9 +230,12 @@ func (l shownChapter) shownPart() walkthrough.Part {
 // chapterNumber returns the number of the chapter, and how many there are. Chapters for maintainers
 // are counted separately.
 func (l shownChapter) chapterNumber() (n, of int) {
-	main := l.version.Main()
+	if l.lecture != nil {
+		return l.position + 1, len(l.lecture.Stops)
+	}
+	main := l.whole.Main()
 	if l.Maintainers {
-		return l.index + 1 - main, len(l.version.Chapters) - main
+		return l.index + 1 - main, len(l.whole.Chapters) - main
 	}
 	return l.index + 1, main
 }
@@ -251,9 +251,9 @@ func (l shownChapter) chapterNumberLabel() string {
 
 func (l shownChapter) addressURL(at address.Chapter) string { return l.Places.Path(at.String()) }
 
-// chapterAddress returns the address of another chapter of the same version.
+// chapterAddress returns the address of another chapter of the same walkthrough.
 func (l shownChapter) chapterAddress(c walkthrough.Chapter) address.Chapter {
-	return address.Chapter{Scenario: l.at.Scenario, Name: c.Name, Short: l.at.Short, Text: l.at.Text}
+	return address.Chapter{Scenario: l.at.Scenario, Name: c.Name, Lecture: l.at.Lecture, Text: l.at.Text}
 }
 
 func (l shownChapter) chapterURL(c walkthrough.Chapter) string {
@@ -278,13 +278,12 @@ func (l shownChapter) previousSlide() (at address.Chapter, ok bool) {
 	if l.at.Answer != "" {
 		return l.withProgress().Plain(), true
 	}
-	if l.index == 0 {
-		return at, false
-	}
-	before := l.version.Chapters[l.index-1]
-	at = l.chapterAddress(before)
+	at, ok = l.previousChapter()
 	at.Answer = address.Revealed
-	return at, before.Waits()
+	if l.index == 0 { // a lecture's previous chapter is in another walkthrough, and drops the answer if it asks nothing
+		return at, ok
+	}
+	return at, l.whole.Chapters[l.index-1].Waits()
 }
 
 // nextButtonTarget returns where the main button leads, and its label. It never skips the result of
@@ -303,32 +302,15 @@ func (l shownChapter) nextButtonTarget() (at address.Chapter, label string, ok b
 		return l.addressAfterMove(), "Try the other", true
 	case l.isTurnPending() && l.Experiment == nil, l.chosenDetour() != nil:
 		return l.addressAfterMove(), "Show me", true
-	case l.isFinalChapter():
-		return at, "", false
 	}
-	return l.chapterAddress(l.version.Chapters[l.index+1]), "Next", true
-}
-
-// otherVersionLink returns the link between the long and the short walkthrough, to the same chapter
-// if both have it. It is empty if there is only one version.
-func (l shownChapter) otherVersionLink() page.NavLink {
-	short := l.whole.Version(true)
-	at := address.Chapter{Scenario: l.at.Scenario, Name: l.Name, Short: !l.at.Short}
-	switch {
-	case short == l.whole:
-		return page.NavLink{}
-	case l.at.Short:
-		return page.NavLink{Label: fmt.Sprintf("All %d chapters", l.whole.Main()), Href: l.Places.Path(at.String())}
-	case !l.Short:
-		at.Name = short.Chapters[0].Name
-	}
-	return page.NavLink{Label: fmt.Sprintf("Short version: %d chapters", len(short.Chapters)), Href: l.Places.Path(at.String())}
+	at, ok = l.nextChapter()
+	return at, "Next", ok
 }
 
 // isFinalChapter reports whether the chapter is the summary, after which most readers stop, or the
 // very last one.
 func (l shownChapter) isFinalChapter() bool {
-	return l.Summary || l.index == len(l.version.Chapters)-1
+	return l.Summary || l.index == len(l.whole.Chapters)-1
 }
 
 // glossaryText returns all texts of the chapter that may mark a word of the glossary.
@@ -353,12 +335,11 @@ func (l shownChapter) glossaryText() string {
 
 // menuLinks returns the links of the menu.
 func (l shownChapter) menuLinks() []page.NavLink {
-	href, _ := l.handoutURLs(l.at, l.whole)
-	worksheet := page.NavLink{Label: "Worksheet to print", Href: href}
-	if other := l.otherVersionLink(); other.Href != "" {
-		return []page.NavLink{other, l.courseLink(), worksheet}
+	href, _ := l.handoutURLs()
+	if href == "" {
+		return []page.NavLink{l.courseLink()}
 	}
-	return []page.NavLink{l.courseLink(), worksheet}
+	return []page.NavLink{l.courseLink(), {Label: "Worksheet to print", Href: href}}
 }
 
 // hasOpenQuestion reports whether the chapter asks something that the page has not answered yet.

@@ -64,7 +64,7 @@ func (l shownChapter) timelineOf(p walkthrough.Part) (d timeline.Drawing, ok boo
 // hasNamedWindow reports whether the walkthrough has spoken of the race window by now.
 func (l shownChapter) hasNamedWindow() bool {
 	texts := []string{l.Before.Text, l.shownPart().Text}
-	for _, c := range l.version.Chapters[:l.index] {
+	for _, c := range l.whole.Chapters[:l.index] {
 		texts = append(texts, c.Before.Text, c.Shown.Text)
 	}
 	return strings.Contains(spacedWords(strings.Join(texts, " ")), " race window ")

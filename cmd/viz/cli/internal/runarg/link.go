@@ -136,6 +136,11 @@ func parseChapterLink(p *app.Program, l address.Pasted) (at address.Address, err
 	if err != nil {
 		return at, err
 	}
+	if lecture, i := walkthrough.FindStop(walkthrough.Lectures(p.Scenarios), c); i >= 0 && lecture.Stops[i].Bug == 0 {
+		at = address.Of(c.Scenario, c.Scenario.Default(), nil)
+		at.Warnings = []string{"This chapter of the lecture shows no single run, so this is the start of " + c.Scenario.Issue + "."}
+		return at, nil
+	}
 	if !walkthrough.Has(c.Scenario) {
 		return at, fmt.Errorf("%s has no walkthrough", c.Scenario.ID)
 	}

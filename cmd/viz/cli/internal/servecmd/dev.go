@@ -125,8 +125,8 @@ func (d *devServer) replaceSite() []*engine.Scenario {
 	return c.Scenarios
 }
 
-// textPatterns match the stories, claims and answers, below the root.
-var textPatterns = []string{"scenarios/*/stories/*.txt", "scenarios/*/claims.txt", "scenarios/*/answer.txt"}
+// textPatterns match the stories, lectures, claims and answers, below the root.
+var textPatterns = []string{"scenarios/*/stories/*.txt", "scenarios/*/stories/lectures", "scenarios/*/claims.txt", "scenarios/*/answer.txt"}
 
 // hashFiles returns a hash of the names, sizes and modification times of the files in or below those that match.
 func (d *devServer) hashFiles(patterns []string) string {

@@ -1,0 +1,53 @@
+package scenarios_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/enginetest"
+	"interleave/engine/teach/walkthrough"
+)
+
+func TestLectures(t *testing.T) { enginetest.Lectures(t, listed()) }
+
+// "Why replicas diverge" fits into a lesson. What it says of lag, divergence and waiting is what the signs of its
+// diagrams say, at each failure and at the end of its tail.
+func TestLectureOnDivergence(t *testing.T) {
+	all := listed()
+	waiting, err := address.ParseChapter(all, "/s/hdds-17458/walk/diverge/waiting", "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	lecture, i := walkthrough.FindStop(walkthrough.Lectures(all), waiting)
+	if i < 0 {
+		t.Fatalf("no lecture has %s", waiting)
+	}
+	if got := lecture.Minutes(); got > 45 {
+		t.Errorf("the lecture takes %d minutes, want at most 45", got)
+	}
+	w, err := lecture.Stops[i].Read()
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := map[string][2]bool{}
+	for _, panel := range w.Chapters[0].Panels {
+		replicas := analysis.Analyze(nil, panel.Waited.At).Extended.Replicas()
+		hasDiverged := func(p walkthrough.Part) bool {
+			for _, column := range replicas.At(p.At.Step).Columns {
+				if strings.HasPrefix(column.Sign(), "✕") {
+					return true
+				}
+			}
+			return false
+		}
+		got[panel.At.Scenario.ID] = [2]bool{hasDiverged(panel.Failure), hasDiverged(panel.Waited)}
+	}
+	want := map[string][2]bool{"hdds-17458": {true, true}, "hdds-17579": {false, false}, "hdds-16810": {true, true}}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("whether the replicas have diverged, before and after waiting (-want +got):\n%s", diff)
+	}
+}

@@ -1,0 +1,109 @@
+package integration
+
+import (
+	"bytes"
+	"log/slog"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
+	"interleave/engine/teach/walkthrough"
+	"interleave/web"
+)
+
+// The first link of the list leads, by Next alone, through every chapter of the lecture to its task. Back leads the
+// other way, and the speaker's notes have a section for each chapter.
+func TestNextFollowsTheLecture(t *testing.T) {
+	var want []string
+	for _, stop := range walkthrough.Lectures(listed())[0].Stops {
+		want = append(want, stop.At.String())
+	}
+	var visited, announced []string
+	var page string
+	for link := mustFind(t, read(t, "/lessons"), "#lessons .item").attr("href"); link != ""; link = hrefOf(page, "turn-next") {
+		page = read(t, link)
+		chapter, _, _ := strings.Cut(link, "?")
+		if slices.Contains(visited, chapter) {
+			continue
+		}
+		if visited != nil && hrefOf(page, "turn-previous") != visited[len(visited)-1] {
+			t.Errorf("Back leads from %s to %q, want the chapter before it", link, hrefOf(page, "turn-previous"))
+		}
+		visited = append(visited, chapter)
+		announced = append(announced, find(page, ".new-bug b").texts()...)
+		notes, anchor, _ := strings.Cut(hrefOf(page, "speaker"), "#")
+		if got := find(read(t, notes), byID(anchor)+" a").attrs("href"); !slices.Equal(got, []string{chapter}) {
+			t.Errorf("the notes on %s are about %q", chapter, got)
+		}
+	}
+	if diff := cmp.Diff(want, visited); diff != "" {
+		t.Errorf("Next visits other chapters (-want +got):\n%s", diff)
+	}
+	if pinned := find(read(t, want[0]), ".map-pin > span").texts(); len(pinned) != 3 || !slices.Equal(pinned, announced) {
+		t.Errorf("the map pins %q, and the chapters announce %q, want the same three bugs", pinned, announced)
+	}
+	if got := hrefOf(page, "onward"); !strings.HasPrefix(got, "/s/hdds-17458/challenge/") {
+		t.Errorf("the lecture ends with the link %q, want a task of HDDS-17458", got)
+	}
+}
+
+// Run, Check and Report lead back to the lecture's chapter, without any script.
+func TestSectionsLeadBackToTheLecture(t *testing.T) {
+	const chapter = "/s/hdds-17579/walk/diverge/elected"
+	for _, section := range mustFind(t, read(t, chapter), ".sections > a").attrs("href") {
+		if got := find(read(t, section), `.sections [href*="/walk/"]`).attr("href"); got != chapter {
+			t.Errorf("%s leads to %q, want %s", section, got, chapter)
+		}
+	}
+}
+
+func TestLinksThatLeaveTheLecture(t *testing.T) {
+	for link, want := range map[string]string{
+		"/s/hdds-17458/walk/diverge/fixes": "/s/hdds-17458/walk/fixes",
+		"/s/hdds-17458/walk/gone/timing":   "/s/hdds-17458/walk/timing",
+		"/s/hdds-17458?t=diverge.fixes":    "/s/hdds-17458?t=fixes",
+		"/s/hdds-17579/notes/diverge":      "/s/hdds-17458/notes/diverge",
+	} {
+		if got := get(reading(), link).Header.Get("Location"); got != want {
+			t.Errorf("%s leads to %q, want %s", link, got, want)
+		}
+	}
+}
+
+// The signs and captions of the panels would answer the open question.
+func TestLectureVoteGivesNothingAway(t *testing.T) {
+	const question = "/s/hdds-17458/walk/diverge/waiting"
+	for link, want := range map[string]bool{question: false, question + "?answer=shown": true} {
+		panels := mustFind(t, read(t, link), ".bugs")
+		if got := strings.Contains(panels.text(), "diverged"); got != want {
+			t.Errorf("whether %s has the sign of divergence is %v, want %v", link, got, want)
+		}
+		if got := panels.has("figcaption p"); got != want {
+			t.Errorf("whether %s has captions is %v, want %v", link, got, want)
+		}
+	}
+}
+
+// A lecture that lacks a report is not offered. The log and its pages name that report.
+func TestLectureWithoutItsReport(t *testing.T) {
+	var log bytes.Buffer
+	h := start(t, web.Config{
+		Scenarios: []*engine.Scenario{engine.Find(listed(), "hdds-17458")},
+		Log:       slog.New(slog.NewTextHandler(&log, nil)),
+	})
+	if !strings.Contains(log.String(), "hdds-17579") {
+		t.Errorf("the log is %q, want the missing report", log.String())
+	}
+	if has(body(t, get(h, "/lessons")), `[href*="/diverge/"]`) {
+		t.Error("the list offers the lecture")
+	}
+	r := get(h, "/s/hdds-17458/walk/diverge/opening")
+	if r.StatusCode != http.StatusUnprocessableEntity {
+		t.Errorf("the opening answers %d, want 422", r.StatusCode)
+	}
+	wantText(t, "the error page", text(body(t, r)), `there is no report "hdds-17579"`)
+}

@@ -1,0 +1,36 @@
+package places
+
+import (
+	"slices"
+
+	"interleave/engine/address"
+	"interleave/engine/teach/walkthrough"
+	"interleave/web/internal/page"
+)
+
+// AllLectures returns the [walkthrough.Lectures] of the reports. Callers must not modify them.
+func AllLectures(p *Places) []*walkthrough.Lecture { return p.lectures }
+
+// Lectures returns the lectures that can be taught, which are those without a mistake.
+func Lectures(p *Places) []*walkthrough.Lecture {
+	return slices.DeleteFunc(slices.Clone(p.lectures), func(l *walkthrough.Lecture) bool { return l.Mistake != nil })
+}
+
+// IsInLecture reports whether the lecture that an address names teaches its chapter.
+func IsInLecture(p *Places, at address.Chapter) bool {
+	_, i := walkthrough.FindStop(p.lectures, at)
+	return i >= 0
+}
+
+// LectureNotesPath returns the route of the speaker's notes on a lecture.
+func LectureNotesPath(l *walkthrough.Lecture) string { return "/s/" + l.Host.ID + "/notes/" + l.Name }
+
+// LecturePins returns the bugs of a lecture that are on the map of Ozone. Each pin leads to where its bug begins.
+func LecturePins(p *Places, l *walkthrough.Lecture) (pins []page.MapPin) {
+	for i, sc := range l.Bugs {
+		first := slices.IndexFunc(l.Stops, func(s walkthrough.Stop) bool { return s.Bug == i+1 })
+		link := page.NavLink{Label: sc.Title, Href: p.Path(l.Stops[first].At.String())}
+		pins = append(pins, page.MapPin{NavLink: link, ID: sc.ID, Part: pinnedParts[sc.ID], Number: i + 1})
+	}
+	return pins
+}

@@ -367,3 +367,23 @@ func TestListLeadsToTheEditor(t *testing.T) {
 	tb.click("#note-read")
 	tb.wait(`#view[data-chapter="note-1"]`)
 }
+
+// A double click deletes one note. A note whose words are deleted goes too, and returns to its place with new ones.
+func TestDeletingNotes(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, at(common(t), "k=1&p=report"))
+	openEditor(tb)
+	for i, title := range []string{"A", "B", "C"} {
+		stepAhead(tb, i+1, i+2)
+		tb.fill("#note-title", title)
+	}
+	eval[bool](tb, `[1, 2].every((detail) =>
+		document.querySelector("[data-does=delete]").dispatchEvent(new MouseEvent("click", { bubbles: true, detail })))`)
+	want(t, "the notes after a double click", noteTitles(tb), "B, C")
+	tb.click(`[data-does=up][data-note="1"]`)
+	eval[bool](tb, `Object.assign(document.getElementById("note-title"), { value: "" }).dispatchEvent(new Event("input", { bubbles: true }))`)
+	want(t, "the notes after a title was deleted", noteTitles(tb), "B")
+	tb.fill("#note-title", "D")
+	want(t, "the notes with a new title", noteTitles(tb), "D, B")
+}

@@ -60,7 +60,9 @@ export async function writeClipboard(text) {
   try {
     // Safari allows this only during the click, so the item gets a promise.
     const type = "text/plain";
-    await navigator.clipboard.write([new ClipboardItem({ [type]: text.then((ready) => new Blob([ready], { type })) })]);
+    const blob = text.then((ready) => new Blob([ready], { type }));
+    blob.catch(() => {}); // the caller hears of that through text
+    await navigator.clipboard.write([new ClipboardItem({ [type]: blob })]);
   } catch {
     const ready = await text; // an older browser takes no promise
     await navigator.clipboard.writeText(ready);

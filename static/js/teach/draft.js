@@ -165,11 +165,12 @@ const actions = {
   discard: (i) => confirm("Delete this earlier draft for good?") && discardShelvedDraft(Number(i)),
 };
 
-addEventListener("click", ({ target }) => {
+addEventListener("click", ({ target, detail }) => {
   const control = target instanceof Element ? target.closest("[data-does],button") : null;
   if (!(control instanceof HTMLElement)) return;
   const name = control.dataset.does ?? control.id;
   if (!Object.hasOwn(actions, name)) return;
+  if (name === "delete" && detail > 1) return; // the next note has moved under the pointer
   isTyping = false;
   clearLink();
   actions[name](control.dataset.note ?? "");

@@ -23,6 +23,9 @@ export const review = {
   stops: new Map(),
 };
 
+/** The note that the reader has emptied last. New words on its step take its position. */
+let emptied = { at: "", index: 0 };
+
 let lastQuestion = "";
 let reviewedRun = "";
 
@@ -77,7 +80,7 @@ export function editedIndex(notes) {
 }
 
 /**
- * Edits the note of this step. A new one goes before the notes on later steps of the run.
+ * Edits the note of this step. A new one goes before the notes on later steps of the run, and an empty one is removed.
  * @param {(note: Note) => void} edit
  * @param {boolean} isNewStep of Undo
  */
@@ -89,9 +92,16 @@ export function editShownNote(edit, isNewStep = true) {
     if (editor.chosenIndex < 0) {
       const later = notes.findIndex((note) => (stepOnRun(note) ?? -1) > shownStep());
       editor.chosenIndex = later < 0 ? notes.length : later;
+      if (emptied.at === at) editor.chosenIndex = Math.min(emptied.index, notes.length);
+      emptied.at = "";
       notes.splice(editor.chosenIndex, 0, { title: "", text: "", at });
     }
-    edit(notes[editor.chosenIndex]);
+    const note = notes[editor.chosenIndex];
+    edit(note);
+    if (note.title || note.text || note.places?.length) return;
+    emptied = { at, index: editor.chosenIndex };
+    notes.splice(editor.chosenIndex, 1);
+    editor.chosenIndex = notes.length;
   }, isNewStep);
 }
 

@@ -36,9 +36,10 @@ export function presenting() {
   });
   addEventListener("click", uncover, true);
   addEventListener("keydown", (e) => {
-    if (!presents() || isForBrowser(e)) return;
+    if (!leadsNotes() || isForBrowser(e)) return;
     if (uncover(e) || isForControl(e)) return;
     if (e.key === "PageDown" || e.key === "PageUp") enqueue(pageInput(e));
+    else if (!presents()) return;
     else if (shortcutOf(e) === "b" || e.key === ".") root.toggleAttribute("data-blank");
     else if (isSpareEscape(e)) toggle();
     else return;
@@ -47,7 +48,7 @@ export function presenting() {
   }, true);
   speaker.addEventListener("message", ({ data }) => {
     if (data.isNew && leadsNotes() && shownNotes()) speaker.postMessage({ shows: shownNotes() });
-    if (presents() && data.key) document.body.dispatchEvent(new KeyboardEvent("keydown", { key: data.key }));
+    if (leadsNotes() && data.key) document.body.dispatchEvent(new KeyboardEvent("keydown", { key: data.key }));
   });
   if (name === notes) {
     root.dataset.notes = "1";

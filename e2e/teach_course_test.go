@@ -375,3 +375,14 @@ func TestNewChapterComesWithItsPointer(t *testing.T) {
 	openLive(tb, common(t)+"/s/hdds-17579/walk/timing?answer=oldapplied&seen=oldreached")
 	want(t, "whether a pointer leads to the outline", eval[bool](tb, hasPointerBeforeNextFrame), true)
 }
+
+// The window is so low that the reader's turn lies where the pointer to the diagram would.
+func TestPointerLeavesTheTurnFree(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(390, 540)
+	openLive(tb, common(t)+"/s/hdds-16804/walk/unnoticed")
+	want(t, "whether the pointer covers the turn", tb.exists("#offscreen"), false)
+	tb.size(390, 660)
+	tb.wait("#offscreen")
+}

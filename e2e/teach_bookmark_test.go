@@ -116,3 +116,44 @@ func TestClassKeepsItsChapter(t *testing.T) {
 	teacher.wait(`#view[data-chapter="timing"] #try-oldearly.bad`)
 	student.wait(`#view[data-chapter="timing"]`)
 }
+
+// A chapter keeps its answer while the reader is in another one, until the reader asks again.
+func TestQuestionKeepsItsAnswer(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+"/s/hdds-16810/walk/d2-repairs")
+	leaveAndReturn := func() {
+		tb.click("#turn-previous")
+		tb.wait(`#view[data-chapter="healthy"]`)
+		tb.click("#schedule")
+		tb.click(`#chapters [href$="/d2-repairs"]`)
+		tb.wait(`#view[data-chapter="d2-repairs"]`)
+	}
+	tb.click("#ask li:first-child .choice")
+	tb.wait("#outcome.wrong")
+	leaveAndReturn()
+	want(t, "whether the wrong answer is still there", tb.exists("#outcome.wrong"), true)
+	tb.click("#answers summary")
+	tb.click("#answers .small a")
+	leaveAndReturn()
+	want(t, "whether the question is open again", tb.exists("#ask"), true)
+}
+
+func TestLectureSurvivesTheTopBar(t *testing.T) {
+	t.Parallel()
+	const inLecture = `html[data-scripted] [data-in-lecture] ` + begunGrid
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+"/s/hdds-17458/walk/diverge/timing?marks=oldflushed&tried=oldearly")
+	for _, section := range []string{":first-child", `[href*="/check"]`, `[href*="/about"]`} {
+		tb.click(".sections > " + section)
+		tb.wait("html[data-scripted] .sections > " + section + "[aria-current]")
+		tb.click(walkthroughLink)
+		tb.wait(inLecture)
+	}
+	openLive(tb, common(t)+"/s/hdds-17458?e=a1.a2") // as after a counterexample of Check
+	tb.click(walkthroughLink)
+	tb.wait(inLecture)
+	tb.open(common(t) + "/lessons")
+	tb.click(continueLink)
+	tb.wait(inLecture)
+}

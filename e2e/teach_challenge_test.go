@@ -45,9 +45,10 @@ func TestNewcomer(t *testing.T) {
 	axe(t, tb)
 	tb.dark(true)
 	axe(t, tb, "color-contrast")
-	tb.press(kb.ArrowLeft) // and whoever goes back has solved it all the same
-	tb.wait(`#view[data-step="17"]`)
 	link := tb.attr("#share .copy[value]", "value")
+	tb.press(kb.ArrowLeft)
+	tb.wait(`#view[data-step="17"]`)
+	want(t, "whether the step before the goal is solved", tb.exists("[data-result]"), false)
 	other := newTab(t, scriptOff)
 	other.open(link)
 	says(t, other, ".verdict", solved)
@@ -99,6 +100,15 @@ func TestTasksInSight(t *testing.T) {
 	tb.click("#start-again")
 	tb.wait(".hints")
 	wantInSight(t, tb, ".posed h1")
+}
+
+func TestPhoneShowsBothCardsOfATask(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(390, 844)
+	openLive(tb, common(t)+"/s/hdds-16804/challenge/lesson")
+	want(t, "whether a pointer has to lead to d1", tb.exists("#offscreen"), false)
+	wantInSight(t, tb, ".stage .event-slot>.event")
 }
 
 // TestTaskControlsStay checks that a task's buttons are in sight, and keep their places when others come and go.
@@ -229,7 +239,7 @@ func TestTeacherLeadsOnFromTheTask(t *testing.T) {
 	says(t, student, "#along", "You are following the class")
 }
 
-// The address holds the hints, so an earlier address has none. The best score must count them all the same.
+// The address holds the hints, so an earlier address has none. The page and the list must count them all the same.
 func TestBestScoreCountsHintsUntilSolved(t *testing.T) {
 	t.Parallel()
 	list := common(t) + "/s/hdds-17458/challenge"
@@ -252,6 +262,7 @@ func TestBestScoreCountsHintsUntilSolved(t *testing.T) {
 	tb.wait(".hints")
 	openLive(tb, list+"/lesson")
 	solve()
+	says(t, tb, ".verdict", "your score is 10")
 	solved := tb.location()
 	want(t, "the best score after a hint", best(), "✓ solved, your best is 10")
 
@@ -261,4 +272,30 @@ func TestBestScoreCountsHintsUntilSolved(t *testing.T) {
 	openLive(tb, list+"/lesson")
 	solve()
 	want(t, "the best score after a new attempt", best(), "✓ solved, your best is 8")
+}
+
+// TestHintsOfAnOlderBrowser has the storage of release 0.22, which kept only the penalty.
+func TestHintsOfAnOlderBrowser(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.before(`localStorage.getItem("viz.penalties") ?? localStorage.setItem("viz.penalties", '{"hdds-17458/lesson":4}')`)
+	openLive(tb, common(t)+"/s/hdds-17458/challenge/lesson")
+	tb.awaitsAddress(common(t) + "/s/hdds-17458/challenge/lesson?h=2")
+}
+
+func TestStudentKeepsTheAttemptAfterTheAnswer(t *testing.T) {
+	t.Parallel()
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-17458/walk/summary")
+	student := joinClass(t, classroom)
+	teacher.click("#onward")
+	student.click("#on-e1")
+	for range 3 {
+		student.click("#hint")
+	}
+	student.wait("#look-ahead")
+	attempt := student.attr("html", "data-at")
+	student.click("#look-ahead")
+	student.click("#return")
+	student.wait(".posed")
+	want(t, "the attempt", student.attr("html", "data-at"), attempt)
 }

@@ -1,4 +1,4 @@
-// Where this browser has left each walkthrough: the chapter, and the grid of its experiment. Walkthrough in the top
+// Where this browser has left each walkthrough: the chapter, and its answer or grid. Walkthrough in the top
 // bar and Continue in the list of walkthroughs lead there. A class keeps separate bookmarks in this tab's
 // session storage, and neither reads nor writes the reader's own.
 import { inRoom, recall, remember, root, view } from "../base/page.js";
@@ -10,7 +10,7 @@ export const pathOf = (url) => url.split("?")[0];
 export const queryOf = (url) => new URLSearchParams(url.split("?")[1]);
 
 /**
- * Returns the key under which this tab keeps the grid of a chapter. Each class has its own.
+ * Returns the key under which this tab keeps the answer or the grid of a chapter. Each class has its own.
  * @param {string} url
  */
 export const gridKey = (url) => `viz.experiment.${inRoom ? location.pathname : ""}${pathOf(url)}`;
@@ -52,8 +52,8 @@ export function findBookmark(first) {
  */
 export function updateBookmark(moves = !inRoom) {
   if (root.dataset.waiting === "page") return; // a static site's placeholder has an empty grid
-  const { lesson, chapterLink, chapterNumber, inLecture } = view()?.dataset ?? {};
-  const link = document.getElementById("experiment")?.dataset.resume ?? chapterLink;
+  const { lesson, chapterLink, chapterNumber, inLecture, resume } = view()?.dataset ?? {};
+  const link = resume ?? chapterLink;
   if (lesson && moves) {
     remember(bookmarkKey(lesson), { link, number: Number(chapterNumber) }, bookmarkStore);
     remember(lectureKey, inLecture === undefined ? null : link, "sessionStorage");

@@ -1,19 +1,20 @@
-// The address of an experiment lists its marks and the cells that were tried. A link from another chapter has neither,
-// so this tab remembers where its reader has left each experiment. Each class has a memory of its own.
+// The address of a chapter has the reader's answer, or the marks and the tried cells of an experiment. A link from
+// another chapter has none of them, so this tab remembers where its reader has left each. Each class has its own memory.
 import { gridKey, pathOf, queryOf } from "./bookmark.js";
 import { navigate, shownPage } from "../navigation/navigation.js";
-import { inRoom, recall, remember } from "../base/page.js";
+import { inRoom, recall, remember, view } from "../base/page.js";
 
 const grid = () => document.getElementById("experiment");
 
-/** Remembers how far the reader is in the experiment that the page shows. Call it for each page. */
+/** Remembers how far the reader is in the chapter that the page shows. Call it for each page. */
 export function rememberProgress() {
-  const { resume, start } = grid()?.dataset ?? {};
-  if (resume) remember(gridKey(resume), resume === start ? null : resume, "sessionStorage");
+  const { resume } = view()?.dataset ?? {};
+  const isUntouched = resume === (startAddress() || pathOf(resume ?? ""));
+  if (resume) remember(gridKey(resume), isUntouched ? null : resume, "sessionStorage");
 }
 
 /**
- * Returns the address at which the reader has left the experiment that a link leads to, or "".
+ * Returns the address at which the reader has left the chapter that a link leads to, or "".
  * @param {string} url
  * @returns {string}
  */
@@ -28,7 +29,7 @@ export function resumedAddress(url) {
  * @param {string} url the address of the entry
  */
 export function revisitedAddress(url) {
-  const newest = resumedAddress(url) || (grid()?.dataset.resume ?? "");
+  const newest = resumedAddress(url) || (view()?.dataset.resume ?? "");
   if (pathOf(newest) !== pathOf(url)) return url;
   const query = queryOf(url);
   const marks = queryOf(newest).get("marks");
@@ -46,8 +47,8 @@ export const startAddress = () => grid()?.dataset.start ?? "";
 
 /** Moves the results that a tab of release 0.13 has kept into the address. It kept each under the ID of its cell. */
 export function adoptStoredResults() {
-  const { name, resume } = grid()?.dataset ?? {};
-  const key = `viz.tried.${name}`;
+  const { resume } = view()?.dataset ?? {};
+  const key = `viz.tried.${grid()?.dataset.name}`;
   const results = resume && !inRoom ? recall(key, "sessionStorage") : null;
   if (!results) return;
   remember(key, null, "sessionStorage");
@@ -58,7 +59,7 @@ export function adoptStoredResults() {
   navigate({ url: `${resume}${separator}seen=${cells}`, kind: "page", history: "replace" });
 }
 
-// Whoever starts a walkthrough again gets empty grids.
+// Whoever starts a walkthrough again gets open questions and empty grids.
 addEventListener("click", ({ target }) => {
   if (!(target instanceof Element && target.matches("#walk-again"))) return;
   for (const chapter of document.querySelectorAll("#chapters a")) {

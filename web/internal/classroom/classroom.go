@@ -125,11 +125,13 @@ type classroomHeader struct {
 	Ended    bool  `json:"ended,omitzero"`
 	Taken    bool  `json:"taken,omitzero"` // somebody else presents now
 	Students *int  `json:"followers,omitempty"`
+	Absent   int   `json:"absent,omitzero"`  // the number of students who have voted and left
 	Votes    []int `json:"votes,omitempty"`  // the number of votes for each choice, up to the last choice that has any
 	Before   []int `json:"before,omitempty"` // the same for the question whose answer is shown
 	Mine     int   `json:"mine,omitzero"`    // the student's own choice, counted from 1
 	Was      int   `json:"was,omitzero"`     // the student's choice for the question whose answer is shown
 
+	Lost     bool `json:"lost,omitzero"`     // the student has sent a vote on an earlier revision, and has none on this one
 	Revealed bool `json:"revealed,omitzero"` // Before is the result of a vote, even if it is empty
 
 	Tab string `json:"tab,omitzero"` // the ID of the presenter's open tab
@@ -198,7 +200,7 @@ func (r *classroom) broadcastStep(before string, by *Seat) {
 	for s := range r.seats {
 		if s != by {
 			r.sendStep(s)
-			r.sendVotes(s)
+			r.sendVotes(s, false)
 		}
 	}
 	r.scheduleCount()

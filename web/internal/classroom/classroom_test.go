@@ -81,9 +81,10 @@ type heard struct {
 	Room struct {
 		Tab                            string
 		Revision, Followers, Mine, Was int
+		Absent                         int
 		Votes, Before                  []int
 		Own, Away, Ended, Taken        bool
-		Revealed                       bool
+		Revealed, Lost                 bool
 		Dismissed                      *bool
 	}
 	html string

@@ -232,3 +232,35 @@ func TestStudentsHearTheResult(t *testing.T) {
 		wantResult("a follower at the next step", silent, false)
 	})
 }
+
+// The total of a vote is the students who are present, and those who have voted and left.
+func TestVotersWhoLeaveStayInTheTotal(t *testing.T) {
+	inClass(t, func(t *testing.T, c *class) {
+		c.join(classroom.Visitor{Voter: "stays", Seen: 1})
+		for voter, place := range map[string]int{"votes": 1, "withdraws": 0} {
+			s := c.join(classroom.Visitor{Voter: voter, Seen: 1})
+			s.Vote(1, 2)
+			s.Vote(1, place)
+			s.Leave()
+		}
+		if got := c.tally().Room; got.Followers != 1 || got.Absent != 1 {
+			t.Errorf("the presenter hears %+v, want 1 student and 1 absent voter", got)
+		}
+	})
+}
+
+// A page that comes back sends its last vote again. If the class has moved on without that vote, the page hears so.
+func TestLostVoteIsReported(t *testing.T) {
+	inClass(t, func(t *testing.T, c *class) {
+		c.presenter.Step(1, "/s/x/walk/a")
+		c.join(classroom.Visitor{Voter: "counted", Seen: 2}).Vote(2, 1)
+		c.presenter.Step(2, "/s/x/walk/a?answer=shown")
+		for voter, want := range map[string]bool{"counted": false, "lost": true} {
+			s := c.join(classroom.Visitor{Voter: voter, Seen: 3})
+			s.Vote(2, 1)
+			if got := hear(t, s.Tallies).Room.Lost; got != want {
+				t.Errorf("whether the vote %q is lost is %v, want %v", voter, got, want)
+			}
+		}
+	})
+}

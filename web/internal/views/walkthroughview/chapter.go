@@ -136,6 +136,9 @@ func (p Page) scriptAttributes() templ.Attributes {
 		"data-trial":      l.shownTrial() != nil || l.votedTrial() != nil,
 		"data-narrated":   !l.isReaderNote() && l.drawsRun(),
 	}
+	if l.Asks() { // the script remembers the reader's answer or grid
+		a["data-resume"] = l.addressURL(l.addressAfterPlayback())
+	}
 	if l.isListedInCourse() && !l.Maintainers { // the script remembers where the reader has stopped
 		n, _ := l.chapterNumber()
 		a["data-lesson"] = l.addressURL(l.firstChapter())

@@ -78,7 +78,6 @@ func (l shownChapter) experimentAttrs() templ.Attributes {
 	a := templ.Attributes{
 		"data-name":        l.at.Scenario.ID + "/" + l.Name,
 		"data-start":       l.addressURL(start),
-		"data-resume":      l.addressURL(l.addressAfterPlayback()),
 		"data-votes-marks": !l.votesOnEachCell(),
 	}
 	if t := l.shownTrial(); t != nil && l.at.HasStep {

@@ -195,7 +195,7 @@ func (s *staticSite) testWrittenPages(t *testing.T) {
 	want(t, "whether classes are offered", tb.exists(`.bar a[href$="/lessons"]`), false)
 	want(t, "whether a card shows its failure", tb.exists("#hdds-17458 .outcome-cell.bad"), true)
 	tb.click("#to-lessons")
-	tb.click("#lessons a[href*=hdds-17458]")
+	tb.click("#lessons a[href$=is-back]")
 	want(t, "whether the chapter has a diagram", tb.exists("#chapter") && tb.exists(".stage"), true)
 	tb.open(s.base + "/s/hdds-17458/about")
 	says(t, tb, "#claims>summary", "confirmed")

@@ -11,7 +11,7 @@ import (
 func teachFirstWalkthrough(teacher *tab, base string) string {
 	teacher.t.Helper()
 	teacher.open(base + "/lessons")
-	teacher.click("#lessons p:nth-child(2) button")
+	teacher.click("#lessons button[value$=is-back]")
 	teacher.wait("html[data-live][data-presents]")
 	return teacher.location()
 }

@@ -54,7 +54,7 @@ func TestStudentReturnsToClass(t *testing.T) {
 	teacher := newTab(t, scriptOn)
 	student := newTab(t, scriptOn)
 	teacher.open(base + "/teach")
-	teacher.click("#lessons p:nth-child(2) button")
+	teacher.click("#lessons button[value$=is-back]")
 	classroom := teacher.location()
 	const joined = `sessionStorage.getItem("viz.joined")`
 	for _, page := range []string{"/", "/s/hdds-17458?k=15&p=report"} {
@@ -135,7 +135,7 @@ func TestClassStaysTogether(t *testing.T) {
 	everybody := c.everybody
 	goTo := c.goToChapter
 	teacher.open(base + "/teach")
-	teacher.click("#lessons p:nth-child(2) button")
+	teacher.click("#lessons button[value$=is-back]")
 	classroom := teacher.location()
 	teacher.back()
 	teacher.click("#own-class a")
@@ -195,7 +195,7 @@ func TestClassStaysTogether(t *testing.T) {
 		teacher.click("[popovertarget=course]")
 		teacher.wait(`#course [aria-current=true][href^="/s/hdds-17458/"] + [open]`)
 		axe(t, teacher)
-		teacher.click("#course li:nth-child(1) a")
+		teacher.click("#course a[href*=primer]")
 		everybody(".overview")
 		teacher.click(".map-pin#hdds-16810")
 		everybody(`#view[data-chapter][data-run^="/s/hdds-16810"]`)

@@ -1,8 +1,6 @@
 package integration
 
 import (
-	"bytes"
-	"log/slog"
 	"net/http"
 	"slices"
 	"strings"
@@ -88,16 +86,9 @@ func TestLectureVoteGivesNothingAway(t *testing.T) {
 	}
 }
 
-// A lecture that lacks a report is not offered. The log and its pages name that report.
+// A lecture that lacks a report is not offered. Its pages name that report.
 func TestLectureWithoutItsReport(t *testing.T) {
-	var log bytes.Buffer
-	h := start(t, web.Config{
-		Scenarios: []*engine.Scenario{engine.Find(listed(), "hdds-17458")},
-		Log:       slog.New(slog.NewTextHandler(&log, nil)),
-	})
-	if !strings.Contains(log.String(), "hdds-17579") {
-		t.Errorf("the log is %q, want the missing report", log.String())
-	}
+	h := start(t, web.Config{Scenarios: []*engine.Scenario{engine.Find(listed(), "hdds-17458")}})
 	if has(body(t, get(h, "/lessons")), `[href*="/diverge/"]`) {
 		t.Error("the list offers the lecture")
 	}

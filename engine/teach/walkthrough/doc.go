@@ -160,7 +160,8 @@
 // # A lecture
 //
 // stories/lectures/NAME.txt, in any scenario, is a lecture: chapters of several walkthroughs between chapters of its
-// own. It has a title, and then its chapters and its bugs in their running order. It has no commands.
+// own. It has a title, and then its chapters and its bugs in their running order. It has no commands,
+// and ends with the task of the scenario that has its last chapter.
 //
 //	{{bug hdds-17458 | is-back timing summary}}
 //	Ozone keeps files in [[bucket|buckets]].
@@ -183,5 +184,6 @@
 // teaches, side by side. It may ask in which of those the replicas converge if the system is left alone. The models
 // decide that, and the answer shows the captions and the end of each tail.
 //
-// A server logs what is wrong with a lecture, and so do its pages. enginetest.Lectures also checks its text.
+// A lecture with a mistake is left out of the list. Its pages and the log of "serve --dev" name the mistake, and
+// enginetest.Lectures also checks its text.
 package walkthrough

@@ -50,7 +50,6 @@ func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
 			h.primers[sc.ID] = sync.OnceValues(func() (*walkthrough.Walkthrough, error) { return walkthrough.ReadPrimer(sc) })
 		}
 	}
-	h.logLectureMistakes()
 	return h
 }
 

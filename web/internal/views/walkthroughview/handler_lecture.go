@@ -2,7 +2,6 @@ package walkthroughview
 
 import (
 	"net/http"
-	"strings"
 
 	"github.com/a-h/templ"
 	"github.com/go-chi/chi/v5"
@@ -13,18 +12,6 @@ import (
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
-
-// logLectureMistakes tells an author why a lecture is missing from the list of walkthroughs.
-func (h *Handler) logLectureMistakes() {
-	for _, l := range h.view.Lectures {
-		if l.Mistake == nil {
-			continue
-		}
-		for line := range strings.SplitSeq(l.Mistake.Error(), "\n") {
-			h.Log.Warn("a lecture is left out", "report", l.Host.ID, "at", "stories/"+line)
-		}
-	}
-}
 
 // loadChapters returns the walkthrough that has the chapter at an address. If the lecture of the address is unknown,
 // or does not teach that chapter, the chapter opens in its own walkthrough, and found has no lecture.

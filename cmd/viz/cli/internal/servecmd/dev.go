@@ -180,16 +180,25 @@ func (d *devServer) loadScenarios() ([]*engine.Scenario, error) {
 	return all, nil
 }
 
-// logWalkthroughErrors logs the errors in each walkthrough. The pages show them too.
+// logWalkthroughErrors logs the errors in each walkthrough and lecture. The pages show them too.
 func (d *devServer) logWalkthroughErrors(all []*engine.Scenario) {
 	for _, s := range all {
-		if !walkthrough.Has(s) {
-			continue
+		if walkthrough.Has(s) {
+			_, err := walkthrough.Read(s)
+			d.logMistakes("a walkthrough has a mistake", s, err)
 		}
-		if _, err := walkthrough.Read(s); err != nil {
-			for line := range strings.SplitSeq(err.Error(), "\n") {
-				d.config.Log.Warn("a walkthrough has a mistake", "at", filepath.Join(d.scenarioDir(s), "stories", line))
-			}
-		}
+	}
+	for _, lecture := range walkthrough.Lectures(all) {
+		d.logMistakes("a lecture has a mistake", lecture.Host, lecture.Mistake)
+	}
+}
+
+// logMistakes logs each line of err, which begins with a file among the stories of s. err may be nil.
+func (d *devServer) logMistakes(message string, s *engine.Scenario, err error) {
+	if err == nil {
+		return
+	}
+	for line := range strings.SplitSeq(err.Error(), "\n") {
+		d.config.Log.Warn(message, "at", filepath.Join(d.scenarioDir(s), "stories", line))
 	}
 }

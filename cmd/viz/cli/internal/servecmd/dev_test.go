@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"interleave/engine"
 	"interleave/scenarios"
@@ -88,6 +89,14 @@ func TestDevServerReloads(t *testing.T) {
 		if !w.reload() || !strings.Contains(page(c.path), c.shows) {
 			t.Errorf("%s was saved, and %s does not show %q", c.file, c.path, c.shows)
 		}
+	}
+	lecture := fstest.MapFS{"lectures/one.txt": {Data: []byte("# One\n{{bug hdds-13086 | mvoes}}\n")}}
+	if err := os.CopyFS(filepath.Join(root, "scenarios/hdds13086/stories"), lecture); err != nil {
+		t.Fatal(err)
+	}
+	w.reload()
+	if want := `one.txt:2: .*mvoes`; !regexp.MustCompile(want).MatchString(log.String()) {
+		t.Errorf("a misspelt chapter in a lecture: want a match of %q in the log:\n%s", want, &log)
 	}
 	edit("scenarios/hdds13086/stories/walk.txt", "{{claims 13086-04}}", "{{claims 13086-77}}")
 	const mistake = `: hdds-13086 has no claim`

@@ -12,7 +12,7 @@ import (
 func (h *Handler) Entry(sc *engine.Scenario) templ.Component {
 	s := page.Subject{Issue: sc.Issue, Title: sc.Title, Impact: sc.Impact}
 	if h.HasWalkthrough(sc) {
-		s.Links = append(s.Links, page.NavLink{Label: "Start the walkthrough", Href: h.FirstChapterURL(sc, false)})
+		s.Links = append(s.Links, page.NavLink{Label: "Start the walkthrough", Href: h.FirstChapterURL(sc)})
 	}
 	if !sc.FromFile() {
 		s.Links = append(s.Links, page.NavLink{Label: "Read the report", Href: h.About(sc)})

@@ -127,7 +127,7 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 	to, note, ok := resolve(at, whole)
 	if !ok {
 		detail := fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, engine.Quote(at.Name))
-		begin := page.NavLink{Label: "Begin the walkthrough", Href: h.FirstChapterURL(at.Scenario, false)}
+		begin := page.NavLink{Label: "Begin the walkthrough", Href: h.FirstChapterURL(at.Scenario)}
 		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is nothing here", detail, begin)
 	}
 	return resolvedChapter{at: to, whole: whole, warning: note}, nil

@@ -58,6 +58,12 @@ func ParseUpload(w http.ResponseWriter, r *http.Request, limit, inMemory int64) 
 	return err
 }
 
+// TempFileError logs why [ParseUpload] could not write a temporary file, and returns the page for that.
+func (e *Env) TempFileError(err error) *Error {
+	e.Log.Error("an upload cannot be written to a temporary file", "err", err)
+	return FileError(err)
+}
+
 // progressReader moves the read deadline of a connection while bytes arrive.
 type progressReader struct {
 	io.ReadCloser

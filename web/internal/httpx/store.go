@@ -18,7 +18,7 @@ func (e *Env) StoreOffReason() string {
 		why = "this server keeps nothing"
 	case errors.Is(e.StoreOff, store.ErrInUse):
 		why = "another process uses the data folder of this server"
-	case revealsServerPath(e.StoreOff), strings.ContainsAny(e.StoreOff.Error(), `/\`):
+	case IsDiskError(e.StoreOff), strings.ContainsAny(e.StoreOff.Error(), `/\`):
 		why = "this server cannot use its data folder, and its log says why"
 	default:
 		why = e.StoreOff.Error()

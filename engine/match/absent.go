@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"interleave/engine/match/logs"
 )
 
 // What a Raft server says about the other members of its group.
@@ -45,22 +47,77 @@ func (s *stream) peersOf(id string) (peers []string) {
 	return peers
 }
 
+// missingLogs returns the nodes whose logs could show the bug and were not given, or the role if no such node has a log.
+// An audit log stands for its node only if the report reads audit logs.
+func (l *Lines) missingLogs() (names []string) {
+	roles, readsAuditLogs := l.rolesWithSymptoms()
+	hasAny := false
+	for _, w := range l.written {
+		c, _ := l.model.findByName(w.Component)
+		if !slices.Contains(roles, c.role) {
+			continue
+		}
+		hasAny = true
+		if w.Log.AuditOnly() && !readsAuditLogs {
+			names = append(names, c.title)
+		}
+	}
+	if !hasAny && len(l.records) > 0 { // without a known line, the answer already asks for other logs
+		return []string{"any " + roleTitle(roles[0])}
+	}
+	for _, role := range roles {
+		names = append(names, l.absent[role]...)
+	}
+	return names
+}
+
+// rolesWithSymptoms returns the roles whose logs can show the bug, and whether their audit logs can. If no logger
+// tells its role, those are all roles of the model.
+func (l *Lines) rolesWithSymptoms() (roles []string, hasAuditLogger bool) {
+	for _, line := range l.scenario.Symptoms.Lines {
+		for class := range strings.FieldsSeq(line.Loggers) {
+			hasAuditLogger = hasAuditLogger || logs.Entry{Class: class}.IsAudit()
+			if role := roleOfLogger(class); role != "" {
+				roles = append(roles, role)
+			}
+		}
+	}
+	if roles == nil {
+		for _, c := range l.model {
+			roles = append(roles, c.role)
+		}
+	}
+	slices.Sort(roles)
+	return slices.Compact(roles), hasAuditLogger
+}
+
 // findAbsentNodes returns for each role the nodes that the files name, and that have no log.
 func (c *Collection) findAbsentNodes(nodes []*node) map[string][]string {
 	byRole := map[string][]*node{}
 	absent := map[string][]string{}
 	for _, n := range nodes {
-		byRole[n.role] = append(byRole[n.role], n)
+		byRole[n.role] = append(byRole[n.role], n.members()...)
 	}
 	for role, given := range byRole {
 		names := absentPeers(given)
 		if names == nil {
-			names = append(c.ownersOfBlankFiles(role, given), skippedNumber(role, given)...)
+			names = append(c.ownersOfIdleFiles(role, given), skippedNumber(role, given)...)
 		}
 		slices.Sort(names)
 		absent[role] = slices.Compact(names)
 	}
 	return absent
+}
+
+// members returns the node, or a node for each of its files if it stands for all nodes of its role.
+func (n *node) members() (all []*node) {
+	if !n.name.isOnly {
+		return []*node{n}
+	}
+	for _, s := range n.sources {
+		all = append(all, &node{role: n.role, clues: s.clues, sources: []source{s}})
+	}
+	return all
 }
 
 // absentPeers returns the members of the nodes' Raft group that are not among the given nodes.
@@ -89,9 +146,17 @@ func absentPeers(given []*node) []string {
 	return slices.Collect(maps.Keys(peers))
 }
 
-// ownersOfBlankFiles returns the nodes that are known only from the name of a log file without entries.
-func (c *Collection) ownersOfBlankFiles(role string, given []*node) (absent []string) {
-	for _, file := range c.blank {
+// ownersOfIdleFiles returns the nodes that are known only from the name of a file: a log without entries, or an audit
+// log without a known line.
+func (c *Collection) ownersOfIdleFiles(role string, given []*node) (absent []string) {
+	files := slices.Clone(c.blank)
+	for _, s := range c.sources {
+		isSource := func(other source) bool { return other.log == s.log }
+		if s.log.AuditOnly() && !slices.ContainsFunc(given, func(n *node) bool { return slices.ContainsFunc(n.sources, isSource) }) {
+			files = append(files, s.file)
+		}
+	}
+	for _, file := range files {
 		if roles := c.model.rolesInPath(file); roles == nil || roles[0] != role || !strings.Contains(path.Base(file), ".log") {
 			continue
 		}
@@ -110,7 +175,7 @@ func (c *Collection) ownersOfBlankFiles(role string, given []*node) (absent []st
 }
 
 // skippedNumber returns the node that the numbers of the others skip, such as om2 between om1 and
-// om3. A Raft group has an odd number of members, so only an even number of nodes lacks one.
+// om3. A Raft group has an odd number of members, so an odd number of OMs or SCMs lacks none.
 func skippedNumber(role string, given []*node) (absent []string) {
 	for number := 1; number <= len(given)+1; number++ {
 		name := numberedName{role, number}.String()
@@ -118,7 +183,8 @@ func skippedNumber(role string, given []*node) (absent []string) {
 			absent = append(absent, name)
 		}
 	}
-	if len(given)%2 == 1 || len(absent) != 1 || absent[0] == (numberedName{role, len(given) + 1}).String() {
+	isWholeGroup := len(given) == 1 || len(given)%2 == 1 && role != roleDatanode
+	if isWholeGroup || len(absent) != 1 || absent[0] == (numberedName{role, len(given) + 1}).String() {
 		return nil
 	}
 	return absent

@@ -37,6 +37,9 @@ func TestSearchAgain(t *testing.T) {
 	added := searchAgain(t, harmless, adds, map[string]string{"file om2.log": refused})
 	newLogs := map[string]string{"file om1.log": otherCluster, "file om2.log": otherCluster}
 	replaced := searchAgain(t, bug, nil, newLogs)
+	healthy := "om1 | " + otherCluster + "om2 | " + otherCluster
+	pasted := searchAgain(t, "", url.Values{"text-om1": {deleted}, "text-om2": {refused}}, nil)
+	lacksOM2 := searchAgain(t, "", url.Values{"text-om1": {otherCluster}, "text-om3": {otherCluster}}, nil)
 
 	for _, c := range []struct{ name, page, want string }{
 		{name: "the first search", page: bug, want: "bug"},
@@ -51,6 +54,13 @@ func TestSearchAgain(t *testing.T) {
 			page: searchAgain(t, bug, adds, map[string]string{"file-om2 a.log": snapshotLine}),
 			want: "bug",
 		},
+		{name: "pasted text", page: searchAgain(t, bug, url.Values{"text": {healthy}}, nil), want: "no-sign"},
+		{name: "pasted text of one node", page: searchAgain(t, bug, url.Values{"text-om3": {otherCluster}}, nil), want: "no-sign"},
+		{name: "pasted text after pasted text", page: searchAgain(t, pasted, url.Values{"text": {healthy}}, nil), want: "no-sign"},
+		{name: "nothing new after pasted text", page: searchAgain(t, pasted, nil, nil), want: "bug"},
+		{name: "added text", page: searchAgain(t, harmless, url.Values{"add": {"on"}, "text-om2": {refused}}, nil), want: "bug"},
+		{name: "the missing log is added", page: searchAgain(t, lacksOM2, url.Values{"add": {"on"}, "text-om2": {otherCluster}}, nil), want: "no-sign"},
+		{name: "the missing log stays missing", page: searchAgain(t, lacksOM2, nil, nil), want: "maybe"},
 		{
 			name: "a new file beside newly pasted text",
 			page: searchAgain(t, harmless, url.Values{"text-om2": {refused}}, map[string]string{"file om1.log": deleted}),

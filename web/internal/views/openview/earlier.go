@@ -1,8 +1,6 @@
 package openview
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"net/url"
 	"slices"
 	"strings"
@@ -10,51 +8,83 @@ import (
 	"interleave/engine/match"
 )
 
-// The server keeps no log, so the form "Search again" carries the lines of the earlier search in its text fields. With
-// them, the logs of another cluster would get an answer about both. So the form also lists the values that the server
-// has filled in, and new files replace those that the reader has not changed.
+// The server keeps no log, so the form "Search again" carries the lines of the earlier search in hidden fields. With
+// them, the logs of another cluster would get an answer about both. So new logs, pasted or in files, replace them.
 const (
-	earlierField = "earlier" // a digest of each such value
-	addsField    = "add"     // the reader wants new files added to the earlier lines
+	earlierField = "earlier" // is followed by a component, as the fields "text" and "file" are
+	shownField   = "shown"   // the subjects that the earlier search was about
+	addsField    = "add"     // the reader wants new logs added to the earlier lines
 )
 
-// earlierDigests returns the values of earlierField for the form under a result.
-func (v matchView) earlierDigests() []string {
-	digests := []string{fieldDigest("text", v.combinedFieldText())}
-	for _, component := range match.Writers(v.Scenario) {
-		digests = append(digests, fieldDigest("text-"+component, v.componentFieldText(component)))
-	}
-	for _, choice := range v.Result.Lines.Choices() {
-		for _, subject := range choice.Values {
-			if subject.Chosen {
-				digests = append(digests, fieldDigest("about", subject.Name))
+// maxEarlierBytes limits the earlier lines, so that every server takes the form that carries them.
+const maxEarlierBytes = smallLogsBytes
+
+// fieldOf returns the name of a field for the log of a component, or with "" for the logs of all.
+func fieldOf(kind, component string) string { return strings.TrimSuffix(kind+"-"+component, "-") }
+
+// fieldsOfKind returns the fields of a form that have a kind, such as "text", with the values that are not blank.
+func fieldsOfKind(form url.Values, kind string) url.Values {
+	fields := url.Values{}
+	for name, values := range form {
+		if name != kind && !strings.HasPrefix(name, kind+"-") {
+			continue
+		}
+		for _, value := range values {
+			if strings.TrimSpace(value) != "" {
+				fields.Add(name, value)
 			}
 		}
 	}
-	return digests
+	return fields
 }
 
-// dropEarlierValues removes from a form what it still has of the earlier search.
-func dropEarlierValues(form url.Values) {
-	digests := slices.Clone(form[earlierField])
-	for name, values := range form {
-		form[name] = slices.DeleteFunc(values, func(value string) bool {
-			return slices.Contains(digests, fieldDigest(name, value))
-		})
+// forgetEarlierSearch removes the earlier lines from a form, and their subjects unless the reader has chosen others.
+func forgetEarlierSearch(form url.Values) {
+	for name := range fieldsOfKind(form, earlierField) {
+		form.Del(name)
 	}
+	form["about"] = slices.DeleteFunc(slices.Clone(form["about"]), func(name string) bool { return slices.Contains(form[shownField], name) })
 }
 
-// dropTexts empties the text fields of a form.
-func dropTexts(form url.Values) {
-	for name := range form {
-		if name == "text" || strings.HasPrefix(name, "text-") {
-			form.Del(name)
+// linesToCarry returns the hidden fields with the lines of a search, or none if they are too long.
+//
+// Text is carried as it was pasted. Of files, only the recognized lines are carried. They are not if logs are missing,
+// because the next search would treat those lines as complete.
+func linesToCarry(form url.Values, hasFiles bool, r *matchResult) url.Values {
+	carried := url.Values{}
+	switch {
+	case !hasFiles:
+		carried = fieldsOfKind(form, earlierField)
+		for name, texts := range fieldsOfKind(form, "text") {
+			carried.Add(earlierField+strings.TrimPrefix(name, "text"), texts[0])
+		}
+	case !r.Found.LacksLogs:
+		writers := match.Writers(r.Found.Setup.Scenario())
+		for _, l := range r.Lines.Logs() {
+			if slices.Contains(writers, l.Component) {
+				carried.Add(fieldOf(earlierField, l.Component), l.Log.String())
+			} else {
+				carried.Add(earlierField, withPrefix(l.Component+" | ", l.Log.String()))
+			}
 		}
 	}
+	size := 0
+	for _, texts := range carried {
+		for _, text := range texts {
+			size += len(text) + strings.Count(text, "\n") // a browser sends each line end as two bytes
+		}
+	}
+	if size > maxEarlierBytes {
+		return nil
+	}
+	return carried
 }
 
-// fieldDigest identifies the value of a field. It ignores white space, since a browser changes line ends.
-func fieldDigest(name, value string) string {
-	sum := sha256.Sum256([]byte(name + "=" + strings.Join(strings.Fields(value), " ")))
-	return hex.EncodeToString(sum[:8])
+// withPrefix puts a prefix before each line of a text.
+func withPrefix(prefix, text string) string {
+	var b strings.Builder
+	for line := range strings.Lines(text) {
+		b.WriteString(prefix + line)
+	}
+	return b.String()
 }

@@ -13,16 +13,18 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/match"
+	"interleave/engine/recorded"
 	"interleave/engine/sentences"
 	"interleave/web/internal/httpx"
 )
 
-// Limits of a log that is matched for a page.
+// Limits of the logs that are matched for a page. A visitor who may upload files may send as much as to open a file.
 const (
-	maxLogBytes  = 1 << 20  // bytes of all logs together, packed or not
-	maxTextBytes = 64 << 20 // bytes of the text in one of them
-	matchTimeout = 10 * time.Second
-	maxSkew      = 86400 // seconds
+	smallLogsBytes = 1 << 20  // of all logs of any other visitor, packed or not
+	smallTextBytes = 64 << 20 // of the text in one of those
+	maxKnownLines  = 25_000   // only they stay in memory, where they take about 100 MiB
+	matchTimeout   = 10 * time.Second
+	maxSkew        = 86400 // seconds
 )
 
 var matchLimits = match.Limits{States: 60_000, Places: 250_000}
@@ -30,12 +32,13 @@ var matchLimits = match.Limits{States: 60_000, Places: 250_000}
 // MatchHandler serves the page that matches the logs of a cluster.
 type MatchHandler struct {
 	*httpx.Env
-	queue matchQueue
+	uploads *Handler
+	queue   matchQueue
 }
 
-// NewMatchHandler returns a MatchHandler with an empty queue.
-func NewMatchHandler(env *httpx.Env) *MatchHandler {
-	return &MatchHandler{Env: env, queue: matchQueue{slots: semaphore.NewWeighted(maxSearches)}}
+// NewMatchHandler returns a MatchHandler with an empty queue. Its large forms count among those of uploads.
+func NewMatchHandler(uploads *Handler) *MatchHandler {
+	return &MatchHandler{Env: uploads.Env, uploads: uploads, queue: matchQueue{slots: semaphore.NewWeighted(maxSearches)}}
 }
 
 // HandleMatch shows the form for the logs, and after a POST their result. It stores nothing.
@@ -53,14 +56,10 @@ func (h *MatchHandler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 		Frame:    h.Frame("Match a log · "+sc.Issue+" · Interleave", "pages.css"),
 		Places:   h.Places,
 		Scenario: sc,
-		MaxSize:  fmt.Sprintf("%d MiB", maxLogBytes>>20),
 	}
 	v.Script = h.Path(h.Assets().Path("matched.js"))
 	v.DropScript = h.Path(h.Assets().Path("drop.js"))
-	v.Limit = sizeLimit{
-		bytes:   maxLogBytes + formOverhead,
-		refusal: fmt.Sprintf("These logs are more than %s; cut out the time that matters, or use viz match on the command line.", v.MaxSize),
-	}
+	v.MaxSize, v.Limit = h.logsLimit(r)
 	status := http.StatusOK
 	if r.Method == http.MethodPost {
 		status = h.fillResult(w, r, &v)
@@ -72,30 +71,40 @@ func (h *MatchHandler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 	h.Render(w, r, status, v.Document())
 }
 
+// logsLimit returns the size of the logs that a visitor may send, in words and as a limit.
+func (h *MatchHandler) logsLimit(r *http.Request) (string, sizeLimit) {
+	const refusal = "These logs are more than %s; cut out the time that matters, or use viz match on the command line."
+	if h.AcceptsFiles(r) {
+		size := fmt.Sprintf("%d MiB together, or %d MiB in one file", maxFilesForm>>20, recorded.MaxText>>20)
+		return size, sizeLimit{maxFilesForm, fmt.Sprintf(refusal, size)}
+	}
+	size := fmt.Sprintf("%d MiB together", smallLogsBytes>>20)
+	return size, sizeLimit{smallLogsBytes + formOverhead, fmt.Sprintf(refusal, size)}
+}
+
 // fillResult adds to v the run that fits the posted logs, or what is wrong with the form.
 func (h *MatchHandler) fillResult(w http.ResponseWriter, r *http.Request, v *matchView) (status int) {
-	err := httpx.ParseUpload(w, r, v.Limit.bytes, v.Limit.bytes)
-	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
-		v.Problem = v.Limit.refusal
-		return http.StatusRequestEntityTooLarge
+	done, err := h.uploads.receiveForm(w, r, v.Limit)
+	defer done()
+	if err == nil && r.MultipartForm == nil {
+		err = errUnreadableForm
 	}
-	if errors.Is(err, httpx.ErrStalled) {
-		v.Problem = err.Error()
-		return http.StatusRequestTimeout
-	}
-	if err != nil || r.MultipartForm == nil {
-		v.Problem = "This form cannot be read. Try again."
-		return http.StatusBadRequest
-	}
-	hasFiles := len(r.MultipartForm.File) > 0
-	addsFiles := hasFiles && r.Form.Has(addsField)
-	if hasFiles && !addsFiles {
-		dropEarlierValues(r.Form)
+	if err != nil {
+		httpx.SuggestRetry(w, err)
+		problem := httpx.FileError(err)
+		v.Problem = problem.Error()
+		return problem.Status()
 	}
 	v.Form = r.Form
+	v.Earlier = fieldsOfKind(r.Form, earlierField) // for the form after a refusal
+	hasFiles := len(r.MultipartForm.File) > 0
+	hasNewLogs := hasFiles || len(fieldsOfKind(r.Form, "text")) > 0
+	if hasNewLogs && !r.Form.Has(addsField) {
+		forgetEarlierSearch(r.Form)
+	}
 	v.Result, err = h.matchLogs(r, v.Scenario)
-	if addsFiles && v.keepsLines() {
-		dropTexts(v.Form) // they lack the added lines, so the result refills them
+	if v.Result != nil {
+		v.Earlier = linesToCarry(r.Form, hasFiles, v.Result)
 	}
 	switch {
 	case err == nil:
@@ -103,6 +112,9 @@ func (h *MatchHandler) fillResult(w http.ResponseWriter, r *http.Request, v *mat
 	case errors.Is(err, errBusy):
 		w.Header().Set("Retry-After", "10")
 		status = http.StatusServiceUnavailable
+	case httpx.IsDiskError(err):
+		err = h.TempFileError(err)
+		status = http.StatusInternalServerError
 	default:
 		status = http.StatusBadRequest
 	}
@@ -135,10 +147,17 @@ func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchRe
 		return nil, err
 	}
 	defer leave()
-	lines, unused, err := readLines(r, sc, int64(math.Round(skew*1000)))
+	began := time.Now()
+	reading, stopReading := context.WithTimeout(r.Context(), timeout*7/10) // the search needs the rest
+	defer stopReading()
+	lines, unused, err := h.readLines(r.WithContext(reading), sc, int64(math.Round(skew*1000)))
+	if errors.Is(err, context.DeadlineExceeded) {
+		return nil, errors.New("these logs take too long to read here: cut out the time that matters, or use viz match on the command line")
+	}
 	if err != nil {
 		return nil, err
 	}
+	readingTime := time.Since(began)
 	if isFromScript(r) {
 		return nil, nil
 	}
@@ -146,7 +165,7 @@ func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchRe
 	defer cancel()
 	searching, stopSearch := context.WithCancel(ctx)
 	defer stopSearch()
-	turn := h.queue.awaitTurn(timeout*4/5, stopSearch)
+	turn := h.queue.awaitTurn(timeout*4/5-readingTime, stopSearch)
 	defer turn.leave()
 	lines.Yield = turn.yield
 	found := &matchResult{Lines: lines, Found: lines.Best(searching, setups, matchLimits), Setups: len(setups), Unused: unused}

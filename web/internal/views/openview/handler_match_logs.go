@@ -2,6 +2,7 @@ package openview
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"io"
 	"mime/multipart"
@@ -16,10 +17,10 @@ import (
 // readLines returns the lines of the form's logs, whose clocks may differ by skew milliseconds. Text that is pasted
 // beside a file counts only if the reader adds the file to it, or if the logs are refused without it. Otherwise unused
 // has a sentence for each such text.
-func readLines(r *http.Request, sc *engine.Scenario, skew int64) (lines *match.Lines, unused []string, err error) {
+func (h *MatchHandler) readLines(r *http.Request, sc *engine.Scenario, skew int64) (lines *match.Lines, unused []string, err error) {
 	about := slices.DeleteFunc(r.Form["about"], func(name string) bool { return name == "" })
 	read := func(usesAllTexts bool) (*match.Lines, []string, error) {
-		logs, unused, err := readLogs(r, sc, usesAllTexts)
+		logs, unused, err := h.readLogs(r, sc, usesAllTexts)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -35,17 +36,31 @@ func readLines(r *http.Request, sc *engine.Scenario, skew int64) (lines *match.L
 
 // readLogs reads the logs of the form. Unless usesAllTexts is set, it leaves out the text of each field that also has
 // a file, and says so in unused.
-func readLogs(r *http.Request, sc *engine.Scenario, usesAllTexts bool) (all *match.Collection, unused []string, err error) {
-	all, err = match.Collect(sc, maxTextBytes)
+func (h *MatchHandler) readLogs(r *http.Request, sc *engine.Scenario, usesAllTexts bool) (all *match.Collection, unused []string, err error) {
+	textBytes := int64(smallTextBytes)
+	if h.AcceptsFiles(r) {
+		textBytes = 0 // only the time limits it
+	}
+	all, err = match.Collect(sc, textBytes)
 	if err != nil {
 		return nil, nil, err
 	}
+	all.MaxKnownLines = maxKnownLines
 	given := false
 	owned := map[uploadedLog]bool{}
 	for _, component := range append(all.Components(), "") {
-		field := strings.TrimSuffix("-"+component, "-")
+		ofOwner := ""
+		if component != "" {
+			ofOwner = " of " + sc.TitleOf(component)
+		}
+		for _, lines := range r.Form[fieldOf(earlierField, component)] {
+			if err := all.Add(r.Context(), "the earlier text"+ofOwner, component, strings.NewReader(lines)); err != nil {
+				return nil, nil, err
+			}
+			given = true
+		}
 		hasFile := false
-		for _, head := range r.MultipartForm.File["file"+field] {
+		for _, head := range r.MultipartForm.File[fieldOf("file", component)] {
 			if head.Size == 0 && component != "" { // in the field for all logs, even an empty file counts: its name gives a node
 				continue
 			}
@@ -54,14 +69,10 @@ func readLogs(r *http.Request, sc *engine.Scenario, usesAllTexts bool) (all *mat
 			}
 			hasFile = true
 		}
-		text := r.FormValue("text" + field)
+		text := r.FormValue(fieldOf("text", component))
 		given = given || hasFile || text != ""
 		if text == "" || hasFile && strings.TrimSpace(text) == "" {
 			continue
-		}
-		ofOwner := ""
-		if component != "" {
-			ofOwner = " of " + sc.TitleOf(component)
 		}
 		if hasFile && !usesAllTexts {
 			unused = append(unused, "The pasted text"+ofOwner+" was left out, because a file was given in its place.")
@@ -79,7 +90,10 @@ func readLogs(r *http.Request, sc *engine.Scenario, usesAllTexts bool) (all *mat
 
 // uploadedLog identifies an uploaded file by its name and content. The same file may arrive twice: in a component's
 // field, and in the field for all logs.
-type uploadedLog struct{ name, content string }
+type uploadedLog struct {
+	name string
+	sum  [sha256.Size]byte
+}
 
 // addUploadedLog adds an uploaded file to all, under its path in the folder that the visitor chose. The path serves
 // only as a name. component is "" for the field for all logs; there a file is skipped if a component's field already
@@ -96,18 +110,21 @@ func addUploadedLog(
 		return err
 	}
 	defer file.Close()
-	content, err := io.ReadAll(file)
-	if err != nil {
-		return err
+	if component != "" || len(owned) > 0 {
+		sum := sha256.New()
+		if _, err := io.Copy(sum, io.NewSectionReader(file, 0, head.Size)); err != nil {
+			return err
+		}
+		key := uploadedLog{head.Filename, [sha256.Size]byte(sum.Sum(nil))}
+		if component != "" {
+			owned[key] = true
+		} else if owned[key] {
+			return nil
+		}
 	}
-	key := uploadedLog{head.Filename, string(content)}
-	if component == "" && owned[key] {
-		return nil
-	}
-	owned[key] = component != ""
 	name := pathOf(head)
 	if component == "" || strings.Contains(name, "/") {
-		return all.Offer(ctx, name, component, strings.NewReader(key.content))
+		return all.Offer(ctx, name, component, file)
 	}
-	return all.Add(ctx, name, component, strings.NewReader(key.content))
+	return all.Add(ctx, name, component, file)
 }

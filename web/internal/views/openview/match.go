@@ -19,6 +19,7 @@ type matchView struct {
 	Places     *places.Places
 	Scenario   *engine.Scenario
 	Form       url.Values // fields of the form; nil: nothing was given
+	Earlier    url.Values // the hidden fields with the lines of the earlier search
 	MaxSize    string     // size of all logs together
 	Problem    string     // what is wrong with what was given
 	Unfolded   string     // ID of the details that the problem refers to; empty: none
@@ -36,47 +37,17 @@ type matchResult struct {
 	Unused []string    // a sentence for each pasted text that was left out
 }
 
-// keepsLines reports whether the form's text fields are refilled with the lines of the uploaded files. They are not
-// if logs are missing, because the next search would treat those lines as complete.
-func (v matchView) keepsLines() bool { return v.Result != nil && !v.Result.Found.LacksLogs }
-
-// componentFieldText returns the text for a component's log field. For uploaded files it returns
-// their recognized lines, since a browser does not keep the files.
-func (v matchView) componentFieldText(component string) string {
-	given := v.Form.Get("text-" + component)
-	if given != "" || !v.keepsLines() || v.Form.Get("text") != "" {
-		return given
-	}
-	logs := v.Result.Lines.Logs()
-	i := slices.IndexFunc(logs, func(l match.Written) bool { return l.Component == component })
-	if i < 0 {
+// typedText returns what a text field has. Under a result it is empty, since new text begins a new search.
+func (v matchView) typedText(component string) string {
+	if v.Result != nil {
 		return ""
 	}
-	return logs[i].Log.String()
+	return v.Form.Get(fieldOf("text", component))
 }
 
-// combinedFieldText returns the text for the field that takes the logs of all components. For
-// uploaded files it returns the recognized lines of the nodes that have no field of their own.
-func (v matchView) combinedFieldText() string {
-	given := v.Form.Get("text")
-	if given != "" || !v.keepsLines() {
-		return given
-	}
-	var b strings.Builder
-	writers := match.Writers(v.Scenario)
-	for _, l := range v.Result.Lines.Logs() {
-		if !slices.Contains(writers, l.Component) {
-			for line := range strings.Lines(l.Log.String()) {
-				b.WriteString(l.Component + " | " + line)
-			}
-		}
-	}
-	return b.String()
-}
-
-// hasComponentLog reports whether a component has a log of its own in the form.
+// hasComponentLog reports whether the form has text for one component.
 func (v matchView) hasComponentLog() bool {
-	return slices.ContainsFunc(match.Writers(v.Scenario), func(component string) bool { return v.componentFieldText(component) != "" })
+	return slices.ContainsFunc(match.Writers(v.Scenario), func(component string) bool { return v.typedText(component) != "" })
 }
 
 // maxUnexplainedLines limits how many unexplained log lines the page lists.

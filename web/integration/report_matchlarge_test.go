@@ -1,0 +1,35 @@
+package integration
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"interleave/web"
+)
+
+func TestLargeLogsNeedUploads(t *testing.T) {
+	const idle = "2026-03-01 12:00:02,000 [Timer-0] INFO om.KeyManagerImpl: Nothing to do.\n"
+	large := snapshotLine + strings.Repeat(idle, 2<<20/len(idle))
+	for _, c := range []struct {
+		name    string
+		uploads web.Uploads
+		log     string
+		status  int
+		says    string
+	}{
+		{name: "2 MiB with uploads", uploads: web.UploadsOn, log: large, status: http.StatusOK, says: `data-answer="no-sign"`},
+		{name: "2 MiB without uploads", uploads: web.UploadsOff, log: large, status: http.StatusRequestEntityTooLarge, says: "more than 1 MiB"},
+		{
+			name: "too many known lines", uploads: web.UploadsOn, log: strings.Repeat(snapshotLine, 25_001),
+			status: http.StatusBadRequest, says: "more than 25000 lines that the model knows",
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			site := start(t, web.Config{Scenarios: listed(), Uploads: c.uploads})
+			r := giveLogs(t, site, "/s/hdds-17458/match", map[string]string{"skew": "1", "setup": "shipped"}, map[string]string{"file om1.log": c.log})
+			wantStatus(t, "the form", r.StatusCode, c.status)
+			wantText(t, "the page", body(t, r), c.says)
+		})
+	}
+}

@@ -65,6 +65,9 @@ func readRun(all []*engine.Scenario, in *engine.Scenario, text string) (_ Found,
 		return readSavedPage(all, text)
 	case reportSummary.MatchString(text):
 		return Found{}, errors.New("this is the summary of a report, which holds no single run")
+	case len(linesWithRunLinks(text)) > 1:
+		lines := linesWithRunLinks(text)
+		return Found{}, fmt.Errorf("lines %d and %d have the links of two saved runs: open them one by one", lines[0], lines[1])
 	case isNumberedText(text):
 		c, err = readText(text)
 	default:

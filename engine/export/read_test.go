@@ -262,3 +262,15 @@ func TestSavedPageNoticesAnotherState(t *testing.T) {
 		}
 	}
 }
+
+func TestTwoSavedRunsAreRefused(t *testing.T) {
+	first, second := at(t, "hdds-17458", "p=report"), at(t, "hdds-17458", "p=patched")
+	for _, one := range readable {
+		for _, other := range readable {
+			text := file(t, one, first).Content + file(t, other, second).Content
+			if found, err := export.Read(shared(), nil, text); err == nil {
+				t.Errorf("%s and then %s open as %s, want a refusal", one, other, found.At)
+			}
+		}
+	}
+}

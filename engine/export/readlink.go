@@ -27,8 +27,17 @@ func findRunLink(all []*engine.Scenario, text string) (a address.Address, found 
 	return a, false, nil
 }
 
+// linesWithRunLinks returns the numbers of the first two lines with the link that each saved run has once.
+func linesWithRunLinks(text string) (lines []int) {
+	for _, at := range savedRunLink.FindAllStringIndex(text, 2) {
+		lines = append(lines, strings.Count(text[:at[0]], "\n")+1)
+	}
+	return lines
+}
+
 var (
-	htmlStart = regexp.MustCompile(`(?i)^<!doctype html`)
+	savedRunLink = regexp.MustCompile(`\b` + keyLink + `[": ]+\S*/s/`)
+	htmlStart    = regexp.MustCompile(`(?i)^<!doctype html`)
 	// reportSummary matches the text that Share copies on Report and Check, in Jira markup or in Markdown.
 	reportSummary = regexp.MustCompile(`(?ms)^(?:h3\.|###) .*^\*\*?Checked:\*`)
 	savedPageLink = regexp.MustCompile(">" + keyLink + `: +(?:<a href=")?([^"<]+)`)

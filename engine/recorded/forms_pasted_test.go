@@ -27,9 +27,10 @@ func TestPastedVariants(t *testing.T) {
 			end:   "x = 1; y = 0",
 		},
 		"warning of SANY": {
-			text:  "Semantic errors:\n*** Warnings: 1\nline 1\nStarting... (now)\nError: Too hot.\n" + twoStates + "Finished in 1s\n",
-			title: "TLC stopped after step 1: Too hot.",
-			end:   "",
+			text:     "Semantic errors:\n*** Warnings: 1\nline 1\nStarting... (now)\nError: Too hot.\n" + twoStates + "Finished in 1s\n",
+			title:    "TLC stopped after step 1: Too hot.",
+			warnings: []string{"1 line is left out (line 3)"},
+			end:      "",
 		},
 		"older loop": {
 			text:  "Error: Temporal properties were violated.\n" + twoStates + "State 3: Back to state 1.\n",
@@ -49,15 +50,16 @@ func TestPastedVariants(t *testing.T) {
 			warnings: []string{"States 2 to 4 are missing"},
 		},
 		"comment": {
-			text:  twoStates + "State 2: here it goes wrong\n",
-			title: "The run ends in step 1.",
-			end:   "x = 1; y = 0",
+			text:     twoStates + "State 2: here it goes wrong\n",
+			warnings: []string{"1 line is left out (line 9)"},
+			title:    "The run ends in step 1.",
+			end:      "x = 1; y = 0",
 		},
 		"quoted formula": {
 			text:     twoStates + "My Init is:\n/\\ x = 0\n/\\ y = 0\n",
 			title:    "The run ends in step 1.",
 			end:      "x = 1; y = 0",
-			warnings: []string{"2 lines are left out (lines 10 and 11)"},
+			warnings: []string{"3 lines are left out (lines 9 to 11)"},
 		},
 		"open loop": {
 			text:     loop,
@@ -93,8 +95,9 @@ func TestPastedVariants(t *testing.T) {
 				"State1 == x = 1\n" +
 				"InvariantViolation == x > 0\n" +
 				"====\n",
-			title: "An invariant is violated in step 1",
-			end:   "x = 1",
+			title:    "An invariant is violated in step 1",
+			end:      "x = 1",
+			warnings: []string{"1 line is left out (line 4)"},
 		},
 		"short Quint": {
 			text:  "[State 0] { m::n: 1 }\n[State 1] { m::n: -2 }\n[ok] No violation found (1ms).",
@@ -117,7 +120,7 @@ func TestPastedVariants(t *testing.T) {
 			text:     "[State 0] { n: 1 }\n[State 1] { n: Set(\n[violation] Found an issue",
 			title:    "The file is cut after step 0. An invariant",
 			end:      "n = 1",
-			warnings: []string{"state 1 cannot be read"},
+			warnings: []string{"state 1 cannot be read", "(line 2)"},
 		},
 		"older Quint": {
 			text:     `{"vars":[],"states":[{"n":0,"nondet_picks":{}},{"action_taken":"add","n":1,"nondet_picks":{"k":{"tag":"Some","value":1}}}]}`,

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,7 +40,7 @@ var transports = map[string]func(string) string{
 	"CRLF":       func(s string) string { return strings.ReplaceAll(s, "\n", "\r\n") },
 	"CR":         func(s string) string { return strings.ReplaceAll(s, "\n", "\r") },
 	"BOM":        func(s string) string { return "\ufeff" + s },
-	"UTF-16":     func(s string) string { return utf16(strings.ReplaceAll(s, "❌", "")) },
+	"UTF-16":     func(s string) string { return utf16(strings.ReplaceAll(s, "❌ oneHolder", "")) },
 	"fence":      func(s string) string { return "```text\n" + s + "\n```\n" },
 	"Jira":       func(s string) string { return "{code}\n" + s + "\n{code}\n" },
 	"mail":       func(s string) string { return prefixLines(s, func(int) string { return "> > " }) },
@@ -111,7 +112,9 @@ func TestWrappedAtAnyWidth(t *testing.T) {
 		want := content(t, openText(t, text))
 		for width := 50; width <= 80; width += 3 {
 			wrapped := regexp.MustCompile(fmt.Sprintf(`(?m)(.{1,%d})(?: |$)\n?`, width)).ReplaceAllString(text, "> $1\n")
-			if got := content(t, openText(t, wrapped)); got != want {
+			s := openText(t, wrapped)
+			s.Warnings = slices.DeleteFunc(s.Warnings, leftOutNotice.MatchString) // the second half of a line is no known chatter
+			if got := content(t, s); got != want {
 				t.Errorf("%s at %d columns: got\n%s\nwant\n%s", name, width, got, want)
 			}
 		}

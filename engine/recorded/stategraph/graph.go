@@ -16,6 +16,8 @@ type Graph struct {
 	// Skipped counts the lines that are neither a state nor an edge, and SkippedLines has the first ones.
 	Skipped      int
 	SkippedLines []int
+	// NextLine is the number of the first line that follows the graph in its file, or 0 if there is none.
+	NextLine int
 	// Refused counts the edges at which TLC found a guard or a constraint false. They are no steps of the graph.
 	Refused int
 

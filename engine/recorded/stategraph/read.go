@@ -66,13 +66,18 @@ func Read(ctx context.Context, from io.Reader, limits Limits) (*Graph, error) {
 	lines := bufio.NewScanner(input.WithContext(ctx, from))
 	lines.Buffer(make([]byte, firstBuffer), maxLineBytes)
 	lines.Split(splitWholeLines)
-	for !r.isPastStates && lines.Scan() {
+	for r.g.NextLine == 0 && lines.Scan() {
 		chunk := lines.Bytes()
+		if r.isPastStates {
+			r.skipLayout(chunk)
+			continue
+		}
 		n, err := r.readLines(chunk)
 		if err != nil {
 			return nil, r.explain(err)
 		}
 		sum.Write(chunk[:n])
+		r.skipLayout(chunk[n:])
 		r.bytesRead += int64(n)
 		if err := r.checkMemory(); err != nil {
 			return nil, err
@@ -163,7 +168,22 @@ func (r *reader) readStatement(line []byte) error {
 }
 
 // layoutLine matches the lines of a graph that say only how it is drawn.
-var layoutLine = regexp.MustCompile(`^(?:(?:strict )?digraph\b|subgraph\b|node\b|edge\b|graph\b|\w+ ?=|//|#)`)
+var layoutLine = regexp.MustCompile(`^(?:(?:strict )?digraph\b|subgraph\b|node\b|edge\b|graph\b|(?:nodesep|ranksep|rankdir|color|label|style) ?=)`)
+
+// closingLine matches the lines that TLC writes after the states and edges: their ranks, and a legend.
+var closingLine = regexp.MustCompile(`^(?:\{rank|\}+$|subgraph cluster_legend|node \[|.* \[label=".*",\s*fillcolor=\d+\]$)`)
+
+// skipLayout reads the lines after the states and edges, up to one that is no part of the graph.
+func (r *reader) skipLayout(text []byte) {
+	for line := range bytes.Lines(text) {
+		r.lineNumber++
+		line = bytes.TrimSpace(line)
+		if len(line) > 0 && !closingLine.Match(line[:min(len(line), 1000)]) {
+			r.g.NextLine = r.lineNumber
+			return
+		}
+	}
+}
 
 // traceGraphHead matches the beginning of what TLC writes with -dumpTrace dot, up to the first fingerprint.
 var traceGraphHead = regexp.MustCompile(`^digraph MyGraph \{\s*-?\d+\[label="`)
@@ -174,6 +194,9 @@ func (r *reader) readOtherLine(line []byte) error {
 	case line[0] == '}' || bytes.HasPrefix(line, []byte("{rank")):
 		r.isPastStates = true
 		r.g.Cut = false
+		if line[0] == '}' && !closingLine.Match(line) { // the next file begins in this line
+			r.g.NextLine = r.lineNumber
+		}
 	case r.ids.fingerprints.n == 0 && (line[0] == '"' || bytes.Contains(line, []byte("shape=record"))):
 		return ErrLiveness
 	case r.ids.fingerprints.n == 0 && traceGraphHead.Match(line):

@@ -37,8 +37,16 @@ func (c *fileCollection) addTraces(ctx context.Context, name string, traces []*R
 			traces[0].Finding.Kind = Unsaid
 			traces[0].lacksStatus = false
 		}
-		c.traces = traces
+		c.traces, traces = traces, c.traces
 		first, second = second, first
+	}
+	for _, warning := range traces[0].Warnings {
+		if !slices.Contains(c.traces[0].Warnings, warning) {
+			c.warnings = append(c.warnings, second+": "+warning)
+		}
+	}
+	if len(traces) > 1 && len(traces) != len(c.traces) {
+		c.warnings = append(c.warnings, "The further traces of "+second+" are left out. Open that file alone.")
 	}
 	if difference != "" {
 		c.warnings = append(c.warnings, fmt.Sprintf("This is the run of %s alone, as when it was stored. %s has other values: open the files again.", first, second))

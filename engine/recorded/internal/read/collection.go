@@ -51,6 +51,9 @@ func readCollection(ctx context.Context, files []File, large []GraphFile, o read
 	c := &fileCollection{readOptions: o, graphs: slices.Clone(large), hasSeveralFiles: len(files) > 1, largeGraphs: large}
 	for _, g := range large {
 		c.warnOfRefusedSteps(g)
+		if line := g.Graph.NextLine; line > 0 {
+			c.warnings = append(c.warnings, fmt.Sprintf("The text of %s from line %d on is left out: it is no part of the graph.", g.Name, line))
+		}
 	}
 	if err := c.readFiles(ctx, files); err != nil {
 		return nil, err
@@ -109,13 +112,15 @@ func (c *fileCollection) addAnyFile(ctx context.Context, f File) error {
 	switch {
 	case isSpec(d.decoded) && !isTLCOutput(d.text) && !initialState.occursIn(d.text) && graphStartOffset(d.decoded) != 0:
 		c.texts.addModule(f.Name, d.decoded)
-		if kind == tlaModule || kind == traceSpec {
+		if kind != nil {
 			c.modulesWithRuns = append(c.modulesWithRuns, moduleWithRun{f.Name, d, kind})
 		}
 		if c.fallback == nil && slices.Contains([]*format{tlcText, quintConsole, tlaModule, traceSpec, toolboxCopy, itf}, kind) {
 			c.fallback = func() error {
 				c.modulesWithRuns = slices.DeleteFunc(c.modulesWithRuns, func(m moduleWithRun) bool { return m.text == d.text })
-				return c.addTraceFile(ctx, f.Name, d, kind)
+				in := c.newSource(f.Name, d)
+				in.isSpec = true
+				return c.addTraceFile(ctx, f.Name, in, kind)
 			}
 		}
 		return nil
@@ -123,6 +128,7 @@ func (c *fileCollection) addAnyFile(ctx context.Context, f File) error {
 		g, err := readGraph(ctx, d.text, c.edition)
 		if err == nil {
 			c.warnOfRefusedSteps(GraphFile{f.Name, g})
+			c.warnings = append(c.warnings, c.newSource(f.Name, d).leftOutAround(g)...)
 		}
 		c.graphs = append(c.graphs, GraphFile{f.Name, g})
 		c.warnings = append(c.warnings, d.warnings...)
@@ -136,18 +142,26 @@ func (c *fileCollection) addAnyFile(ctx context.Context, f File) error {
 		}
 		return nil
 	}
-	err = c.addTraceFile(ctx, f.Name, d, kind)
+	err = c.addTraceFile(ctx, f.Name, c.newSource(f.Name, d), kind)
 	if empty, ok := errors.AsType[*noTraceError](err); ok {
 		c.searches = append(c.searches, empty.search)
+		c.warnings = append(c.warnings, empty.leftOut...)
 		c.fallback = func() error { return err }
 		return nil
 	}
 	return err
 }
 
+func (c *fileCollection) newSource(name string, d document) source {
+	in := source{document: d, readOptions: c.readOptions}
+	if c.hasSeveralFiles {
+		in.name = name
+	}
+	return in
+}
+
 // addTraceFile reads the traces of a file.
-func (c *fileCollection) addTraceFile(ctx context.Context, name string, d document, kind *format) error {
-	in := source{d, c.readOptions}
+func (c *fileCollection) addTraceFile(ctx context.Context, name string, in source, kind *format) error {
 	traces, err := in.readTraces(ctx, kind)
 	if err != nil && c.isLenient {
 		traces, err = in.readInAnyFormat(ctx, err)
@@ -164,7 +178,7 @@ func (c *fileCollection) addLogs(ctx context.Context) error {
 	case 0:
 		return nil
 	case 1:
-		return c.addTraceFile(ctx, c.logs[0].name, c.logs[0].document, programLog)
+		return c.addTraceFile(ctx, c.logs[0].name, c.newSource(c.logs[0].name, c.logs[0].document), programLog)
 	}
 	var names faultList
 	for _, f := range slices.SortedFunc(slices.Values(c.logs), func(a, b logFile) int { return strings.Compare(a.name, b.name) }) {

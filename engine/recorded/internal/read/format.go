@@ -14,8 +14,11 @@ import (
 type format struct {
 	// is recognizes the kind by content: people rename files and paste parts of them.
 	is func(text string) bool
-	// read returns at least one trace, or an error. The states need not have the same variables.
+	// read returns at least one trace, or an error. The states need not have the same variables. It enters the lines
+	// that it uses into in.lines.
 	read func(ctx context.Context, in source) ([]*Run, error)
+	// isChatter recognizes the other lines that the tool writes. It may be nil.
+	isChatter func(line string) bool
 }
 
 // formats are tried in order. A log comes last, because its test is the least strict.
@@ -44,7 +47,7 @@ func FirstRun(ctx context.Context, content []byte) (*Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	in := source{d, readOptions{}}
+	in := source{document: d}
 	traces, err := in.readTraces(ctx, detectFormat(d.text))
 	if err != nil {
 		return nil, err
@@ -60,13 +63,21 @@ func (in source) readTraces(ctx context.Context, f *format) ([]*Run, error) {
 	case f == nil:
 		return nil, ErrOther
 	}
+	in.lines = &ledger{document: in.document}
+	if in.isSpec {
+		in.useSpecifications()
+	}
 	traces, err := f.read(ctx, in)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
+	if empty, ok := errors.AsType[*noTraceError](err); ok {
+		empty.leftOut = in.leftOut("the output of TLC", f)
+	}
 	if err != nil {
 		return nil, err
 	}
+	leftOutLines := in.leftOut("the trace", f)
 	o := in.readOptions
 	var kept []*Run
 	var leftOut faultList
@@ -85,6 +96,7 @@ func (in source) readTraces(ctx context.Context, f *format) ([]*Run, error) {
 		}
 	}
 	for _, t := range kept {
+		t.warn(leftOutLines...)
 		t.warn(in.warnings...)
 		t.warn(leftOut.formatWarning(
 			"Trace %s of the file is left out: it has no variables, or too many.",

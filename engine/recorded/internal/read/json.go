@@ -60,9 +60,8 @@ func topLevelFields(text string) map[string]string {
 func newJSONFormat(name string, is func(fields map[string]string) bool, read func(value.Value) (*Run, error)) *format {
 	isFormat := func(text string) bool { return is(topLevelFields(text)) }
 	return &format{is: isFormat, read: func(ctx context.Context, in source) ([]*Run, error) {
-		text := in.text
 		var traces []*Run
-		for rest := text; objectLine.occursIn(rest); {
+		for rest := in.text; objectLine.occursIn(rest); {
 			rest = rest[objectLine.index(rest):]
 			document, after, err := cutJSON(ctx, rest)
 			var t *Run
@@ -78,10 +77,10 @@ func newJSONFormat(name string, is func(fields map[string]string) bool, read fun
 				return nil, fmt.Errorf("this %s cannot be read: %w", name, err)
 			}
 			if err != nil {
-				line := lineNumberAt(text, len(text)-len(rest))
-				traces[0].warn(fmt.Sprintf("The text from line %d on is left out, because it is no further trace: %v.", line, err))
+				in.leaveOutRest(rest, traces, fmt.Errorf("it is no further trace, because %w", err))
 				break
 			}
+			in.lines.useBetween(rest, after)
 			traces = append(traces, t)
 			rest = after
 		}

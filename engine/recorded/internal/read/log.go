@@ -114,7 +114,7 @@ func (r *logReader) scanFiles(ctx context.Context, files []logFile) (all []logLi
 	files = slices.SortedFunc(slices.Values(files), func(a, b logFile) int { return strings.Compare(a.decoded, b.decoded) })
 	for i, f := range files {
 		scan := scanLog(ctx, f.text, maxLogLines+1-len(all))
-		warnings := scan.warnings()
+		warnings := scan.warnings(f.document)
 		switch {
 		case ctx.Err() != nil:
 			return nil, ctx.Err()

@@ -17,6 +17,7 @@ import (
 // programLog is the log of somebody's own program. Each JSON object is an event of a process,
 // with the values that the process has then.
 var programLog = &format{is: isLog, read: func(ctx context.Context, in source) ([]*Run, error) {
+	in.lines.useBetween(in.text, "") // readLogs keeps a ledger for each of its files
 	t, err := readLogs(ctx, []logFile{{document: in.document}}, in.readOptions)
 	return []*Run{t}, err
 }}
@@ -76,20 +77,39 @@ func (t *faultList) addLine(l logLine) {
 	}
 }
 
-// logScan holds the objects of a log, and counts the lines that could not be read as they are.
+// logScan holds the objects of a log, and the lines that could not be read as they are.
 type logScan struct {
 	lines    []logLine
-	other    faultList // lines without an object
-	broken   faultList // lines that begin an object which cannot be read
+	broken   []int // lines that begin an object which cannot be read
+	deep     []int // lines whose object is nested too deeply
 	repaired faultList
-	tooDeep  bool
-	ending   string // a warning about an array that cannot be read to its end
+	tooDeep  bool // so is the first object
+
+	streamFrom int       // the line from which on the text is read as a stream of values, or 0
+	other      faultList // the values of that stream that are no objects
+	ending     string    // a warning about a stream that cannot be read to its end
 }
 
-func (s *logScan) warnings() []string {
+// warnings returns the warnings about the text that was scanned.
+func (s *logScan) warnings(d document) []string {
+	const noObject = "no JSON object with fields"
+	lines := ledger{document: d}
+	for _, l := range s.lines {
+		lines.use(l.number)
+	}
+	for _, n := range s.broken {
+		lines.enter(n, n, brokenJSON)
+	}
+	for _, n := range s.deep {
+		lines.enter(n, n, tooDeepJSON)
+	}
+	if s.streamFrom > 0 {
+		lines.enter(s.streamFrom, lines.lineAt(len(d.text)), used)
+	}
+	notices, _ := lines.notices(noObject, nil)
 	all := slices.Concat(
-		s.broken.leftOutWarning("cut, or not valid JSON"),
-		s.other.leftOutWarning("no JSON object with fields"),
+		notices,
+		s.other.leftOutWarning(noObject),
 		s.repaired.formatWarning("Line %s has NaN, Infinity or a trailing comma, which JSON does not allow. It is read all the same.",
 			"Lines %s have NaN, Infinity or a trailing comma, which JSON does not allow. They are read all the same."),
 	)
@@ -117,6 +137,7 @@ func scanLog(ctx context.Context, text string, limit int) *logScan {
 		trimmed := strings.TrimSpace(line)
 		if stream == nil && len(byLine.lines) == 0 && streamStart.MatchString(trace.TruncateLineForMatching(trimmed)) {
 			stream = new(byLine)
+			stream.streamFrom = number
 			stream.readStream(ctx, text[offset:], number, limit)
 			// The steps of a saved run have a line each, and must not be read as a log.
 			isSavedRun := number == 1 && strings.Contains(trace.TruncateLineForMatching(text), `"revision":`)
@@ -139,7 +160,6 @@ func scanLog(ctx context.Context, text string, limit int) *logScan {
 func (s *logScan) readLine(ctx context.Context, line string, number int) {
 	start := strings.IndexByte(line, '{')
 	if start < 0 || !strings.HasPrefix(strings.TrimLeft(line[start+1:], " \t"), `"`) {
-		s.other.addNumber(number)
 		return
 	}
 	object, rest, err := cutJSON(ctx, line[start:])
@@ -151,8 +171,10 @@ func (s *logScan) readLine(ctx context.Context, line string, number int) {
 	switch {
 	case errors.Is(err, errTooDeep) && len(s.lines) == 0:
 		s.tooDeep = true
+	case errors.Is(err, errTooDeep):
+		s.deep = append(s.deep, number)
 	case err != nil || rest != "" && rest != ",":
-		s.broken.addNumber(number)
+		s.broken = append(s.broken, number)
 	default:
 		s.lines = append(s.lines, logLine{number: number, object: object})
 		if repaired {
@@ -205,6 +227,8 @@ func (s *logScan) readStream(ctx context.Context, text string, number, limit int
 		s.tooDeep = true
 	case errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF):
 		s.ending = fmt.Sprintf("The file is cut in line %d or after it. Later events are missing.", line)
+	case errors.Is(err, errTooDeep):
+		s.ending = fmt.Sprintf("The text from line %d on is left out: %v.", line, err)
 	case err != nil:
 		s.ending = fmt.Sprintf("The text from line %d on is left out: it cannot be read as JSON.", line)
 	}
@@ -256,7 +280,7 @@ func (s *logScan) chooseNumbering(starts []int, others faultList) {
 		for i := range s.lines {
 			s.lines[i].entry = 0
 		}
-	} else if others.count == s.other.count {
+	} else {
 		others.inEntries = true
 		s.other = others
 	}

@@ -36,4 +36,7 @@ type readOptions struct {
 type source struct {
 	document
 	readOptions
+	name   string  // for notices; empty if no other file is opened with it
+	isSpec bool    // its modules are used as the specification
+	lines  *ledger // is new for each reading
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // quintConsole is the format of the console output of quint run and quint verify.
-var quintConsole = &format{is: quintState.occursIn, read: readQuintConsole}
+var quintConsole = &format{is: quintState.occursIn, read: readQuintConsole, isChatter: isQuintChatter}
 
 var quintState = newLineMarker("[State ", `\[State \d{1,9}\]\s*(?:$|\{)`)
 
@@ -21,16 +21,15 @@ var quintState = newLineMarker("[State ", `\[State \d{1,9}\]\s*(?:$|\{)`)
 var quintRunSeparator = regexp.MustCompile(`(?m)^[ \t]*(?:\[(?:ok|violation|failure)\]|error:|An example execution)`)
 
 func readQuintConsole(ctx context.Context, in source) ([]*Run, error) {
-	text := in.text
 	var traces []*Run
-	for rest := text; quintState.occursIn(rest) && ctx.Err() == nil; {
+	for rest := in.text; quintState.occursIn(rest) && ctx.Err() == nil; {
 		rest = rest[quintState.index(rest):]
-		t, after, err := cutQuintTrace(ctx, rest)
+		t, after, err := in.cutQuintTrace(ctx, rest)
 		if err != nil && traces == nil {
 			return nil, fmt.Errorf("the first state of this output of Quint is cut or cannot be read: %w", err)
 		}
 		if err != nil {
-			traces[0].warn(fmt.Sprintf("The text from line %d on is left out: %v.", lineNumberAt(text, len(text)-len(rest)), err))
+			in.leaveOutRest(rest, traces, err)
 			break
 		}
 		traces = append(traces, t)
@@ -41,17 +40,20 @@ func readQuintConsole(ctx context.Context, in source) ([]*Run, error) {
 
 // cutQuintTrace reads the states with which text begins and the verdict after them. It returns the
 // text from the next trace on.
-func cutQuintTrace(ctx context.Context, text string) (t *Run, rest string, err error) {
+func (in source) cutQuintTrace(ctx context.Context, text string) (t *Run, rest string, err error) {
 	var records []value.Value
 	var numbers []int
 	var headless faultList
 	isSplit := false
+	state := text // from the heading of the next state on
 	number, text := cutQuintHeading(text)
 	for ctx.Err() == nil {
 		var record value.Value
 		if record, text, err = cutQuintRecord(text); err != nil {
 			break
 		}
+		in.lines.useBetween(state, text)
+		state = text
 		records = append(records, record)
 		numbers = append(numbers, number)
 		if strings.HasPrefix(strings.TrimLeft(text, " \t\n"), "{") {
@@ -71,6 +73,7 @@ func cutQuintTrace(ctx context.Context, text string) (t *Run, rest string, err e
 			isSplit = true
 			break
 		}
+		state = text[next:]
 		number = following
 		text = after
 	}

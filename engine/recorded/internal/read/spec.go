@@ -43,6 +43,44 @@ func isSpec(text string) bool {
 	return (strings.Contains(text, "MODULE") || strings.Contains(text, "module")) && moduleName(text) != ""
 }
 
+// afterModuleEnd returns the text after the first line that ends a module, or "".
+func afterModuleEnd(text string) string {
+	end := moduleEnd.index(text)
+	if end < 0 {
+		return ""
+	}
+	return strings.TrimLeft(text[end:], " \t=")
+}
+
+// useSpecifications enters the lines of the source's modules as used, except for a module that is a trace.
+func (in source) useSpecifications() {
+	text := in.text[:min(len(in.text), MaxSpec)]
+	done := 0
+	for _, head := range moduleHead.FindAllStringIndex(text, -1) {
+		if head[0] < done {
+			continue
+		}
+		module := strings.TrimLeft(in.text[head[0]:], " \t\n")
+		rest := afterModuleEnd(module)
+		done = len(in.text) - len(rest)
+		if !isTraceModule(module[:len(module)-len(rest)]) {
+			in.lines.useBetween(module, rest)
+		}
+	}
+	for _, head := range quintHead.FindAllStringIndex(text, -1) {
+		if head[0] < done {
+			continue
+		}
+		body := in.text[head[1]-1:]
+		length := bracketedLength(body)
+		if length < 0 {
+			return
+		}
+		done = head[1] - 1 + length
+		in.lines.useBetween(body, body[length:])
+	}
+}
+
 // addModule stores the lines of a file's module and the places of its definitions. Of several modules of one name,
 // it keeps the first.
 func (s *Specs) addModule(file, text string) {

@@ -110,3 +110,16 @@ func SkippedLinesWarning(g *stategraph.Graph, file string) []string {
 	}
 	return skipped.leftOutWarning("neither a state nor a step of " + file)
 }
+
+// leftOutAround returns the notices about the lines before and after the graph of a source. [SkippedLinesWarning] has
+// those inside it.
+func (in source) leftOutAround(g *stategraph.Graph) []string {
+	in.lines = &ledger{document: in.document}
+	first := in.lines.lineAt(graphStartOffset(in.text))
+	last := g.NextLine - 1
+	if g.NextLine == 0 {
+		last = in.lines.lineAt(len(in.text))
+	}
+	in.lines.enter(first, last, used)
+	return in.leftOut("the graph", stateGraph)
+}

@@ -15,7 +15,7 @@ import (
 
 // tlaModule is a trace in the form of a TLA+ module: a counterexample of Apalache, or what TLC
 // writes with -simulate file= and with -dumpTrace tla.
-var tlaModule = &format{is: isTraceModule, read: readTraceModule}
+var tlaModule = &format{is: isTraceModule, read: readTraceModule, isChatter: isModuleChatter}
 
 var (
 	traceDefinition     = newLineMarker("==", `(?:State[01]|STATE_1|CounterExample)\s*==`)
@@ -23,6 +23,7 @@ var (
 	moduleEnd           = newLineMarker("====", `====`)
 
 	definitionHead = regexp.MustCompile(`^([\pL_][\pL\pN_]*)\s*==(?:\s|$)`)
+	partOfTrace    = regexp.MustCompile(`^(?:State\d+|STATE_\d+|CounterExample|InvariantViolation)$`)
 	stateName      = regexp.MustCompile(`^(State|STATE_)(\d{1,9})$`)
 	// transitionComment has the two forms in which Apalache says what led to a state.
 	transitionComment = regexp.MustCompile(`Transition (\d+) to|\[_transition\((\d+)\)\]|State\d+ \[(.+)\]`)
@@ -57,11 +58,14 @@ type definitionScanner struct {
 	comment      string
 	afterBlank   bool
 	afterEnd     bool
-	strays       faultList // lines with values outside of any definition
+	lines        *ledger
 }
 
 func (s *definitionScanner) readLine(number int, line string) {
 	indented := strings.HasPrefix(line, " ") || strings.HasPrefix(line, "\t")
+	if s.commentDepth > 0 || strings.HasPrefix(line, "(*") {
+		s.lines.use(number)
+	}
 	line = strings.TrimSpace(s.removeComments(line))
 	if line == "" {
 		s.afterBlank = true
@@ -87,8 +91,14 @@ func (s *definitionScanner) readLine(number int, line string) {
 	if s.open && line != "" {
 		s.body.WriteString(line + " ")
 		s.brackets.scanText(line)
-	} else if _, _, _, ok := cutAssignment(line); ok {
-		s.strays.addNumber(number)
+	}
+	if !s.open {
+		return
+	}
+	name := s.all[len(s.all)-1].name
+	repeatsConstants := name == "ConstInit" && (head != nil || continuesBody || indented) // each state has them too
+	if repeatsConstants || partOfTrace.MatchString(name) {
+		s.lines.use(number)
 	}
 }
 
@@ -139,7 +149,7 @@ func (s *definitionScanner) removeComments(line string) string {
 
 func readTraceModule(ctx context.Context, in source) ([]*Run, error) {
 	text := in.text
-	var s definitionScanner
+	s := definitionScanner{lines: in.lines}
 	number := 0
 	for line := range strings.SplitSeq(text, "\n") {
 		number++
@@ -172,7 +182,6 @@ func readTraceModule(ctx context.Context, in source) ([]*Run, error) {
 			t.warnOfMissingStates(first)
 		}
 		t.warnOfMissingVariables()
-		t.warn(s.strays.leftOutWarning("values outside of any state")...)
 		t.findApalacheLoop()
 		t.Module = t.mostCommonModule()
 	}

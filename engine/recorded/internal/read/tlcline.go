@@ -21,7 +21,7 @@ type heading struct {
 	ends   trace.End // Looping: the run goes back to state number
 	action []string  // several lines if a mail program has wrapped it
 
-	line       int
+	lines      []int
 	followsEnd bool // since the heading before, a verdict or a closing line has ended that run
 }
 

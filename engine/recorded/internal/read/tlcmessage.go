@@ -22,7 +22,8 @@ type Search struct {
 // output is welcome, because it says how far the search went.
 type noTraceError struct {
 	error
-	search *Search // nil if the closing lines are missing
+	search  *Search  // nil if the closing lines are missing
+	leftOut []string // the notices about lines that TLC has not written
 }
 
 var (
@@ -83,7 +84,8 @@ type tlcMessages struct {
 
 	byApalache bool // Apalache wrote the text; it can imitate TLC's format
 
-	envelopes int // the number of open -tool messages; the cause of an error may be nested in the error
+	envelopes int  // the number of open -tool messages; the cause of an error may be nested in the error
+	inState   bool // the open message is a state
 	inError   bool
 	lines     []string // of the error that is being read
 
@@ -96,17 +98,30 @@ type tlcMessages struct {
 	position string    // of the innermost expression of the last error
 }
 
-// readLine reads a line that is outside of any state. It reports whether the line is a boundary: a line that TLC
-// prints only before or after a whole trace.
-func (m *tlcMessages) readLine(line string) (isBoundary bool) {
+// A messageKind says what a line outside of any state is. TLC prints all but the first two kinds only before or after a
+// whole trace.
+type messageKind int8
+
+const (
+	otherText         messageKind = iota
+	remarkedViolation             // other text that names a violation
+	announcement                  // begins an error or a trace
+	errorText                     // continues an error
+	searchLine                    // says how the search begins, proceeds or ends
+)
+
+// readLine reads a line that is outside of any state.
+func (m *tlcMessages) readLine(line string) messageKind {
 	line = line[:min(len(line), 2000)]
 	switch {
 	case strings.Contains(line, "behavior up to this point") || strings.Contains(line, "behavior constitutes a counter"):
 		m.endError()
 		m.separatesRuns = true
+		return announcement
 	case hasAnyPrefix(line, errorLines), !m.inError && hasAnyPrefix(line, bareErrorLines):
 		m.beginError()
 		m.addToError(strings.TrimPrefix(line, "Error:"))
+		return announcement
 	case hasAnyPrefix(line, openingLines):
 		m.separateSearches()
 		m.opened = true
@@ -118,23 +133,25 @@ func (m *tlcMessages) readLine(line string) (isBoundary bool) {
 		m.endError()
 	case m.inError:
 		m.addToError(line)
+		return errorText
 	case strings.HasPrefix(line, "Created by Apalache"):
 		m.byApalache = true
+		return announcement
 	default:
-		m.readRemark(line)
-		return false
+		return m.readRemark(line)
 	}
-	return true
+	return searchLine
 }
 
 // readRemark reads a line that may name a violation without being an error of TLC. The Toolbox shows its finding so.
-func (m *tlcMessages) readRemark(line string) {
-	if hasAnyPrefix(line, valueLines) {
-		return
+func (m *tlcMessages) readRemark(line string) messageKind {
+	if hasAnyPrefix(line, valueLines) || !m.noteViolation(line, remark) {
+		return otherText
 	}
-	if m.noteViolation(line, remark) && verdictLine.MatchString(line) {
+	if verdictLine.MatchString(line) {
 		m.separatesRuns = true
 	}
+	return remarkedViolation
 }
 
 // separateSearches notes a line with which TLC begins or ends a search.
@@ -163,6 +180,7 @@ func (m *tlcMessages) readEnvelope(line string) (isBoundary bool) {
 		return false
 	}
 	m.envelopes = 1
+	m.inState = severity == stateSeverity
 	m.endError()
 	if severity == errorSeverity {
 		m.beginError()
@@ -273,5 +291,5 @@ func (m *tlcMessages) explainMissingTrace() error {
 	case m.completed:
 		err = errors.New("TLC found no error in this run, so there is no trace to open")
 	}
-	return &noTraceError{err, m.search}
+	return &noTraceError{error: err, search: m.search}
 }

@@ -66,7 +66,6 @@ func (r *tlcReader) beginRun(b *assignmentBlock) {
 		return
 	}
 	if _, err := r.parseBlock(first, 1); err != nil {
-		r.discardBlock(first)
 		return
 	}
 	run.headless.addNumber(1)
@@ -75,6 +74,11 @@ func (r *tlcReader) beginRun(b *assignmentBlock) {
 
 func (r *tlcReader) appendState(b *assignmentBlock, number int, action trace.Action) {
 	run := r.currentRun()
+	r.lines.use(b.lines...)
+	r.lines.use(b.further...)
+	if b.heading != nil {
+		r.lines.use(b.heading.lines...)
+	}
 	vars, err := r.parseBlock(b, number)
 	if run.err == nil {
 		run.err = err
@@ -101,12 +105,10 @@ func (r *tlcReader) adoptHeadlessBlocks(limit int) {
 	for _, b := range r.orphans {
 		isForeign := func(name string) bool { return run.printed[name] == "" }
 		if limit <= 0 || slices.ContainsFunc(b.names, isForeign) {
-			r.discardBlock(b)
 			continue
 		}
 		number := run.lastStateNumber() + 1
 		if _, err := r.parseBlock(b, number); err != nil {
-			r.discardBlock(b)
 			continue
 		}
 		limit--
@@ -128,12 +130,6 @@ func (r *tlcReader) adoptTrailingBlocks() {
 	r.adoptHeadlessBlocks(n)
 }
 
-func (r *tlcReader) discardBlock(b *assignmentBlock) {
-	for _, line := range b.lines {
-		r.strays.addNumber(line)
-	}
-}
-
 // endHeading deals with a heading that no assignment follows.
 func (r *tlcReader) endHeading() {
 	h := r.heading
@@ -144,18 +140,17 @@ func (r *tlcReader) endHeading() {
 	}
 	if h.ends == trace.Stopped {
 		isNext := h.isCertainlyTLC() && h.number > run.lastStateNumber()
-		if isNext && h.followsEnd {
-			r.unowned.addNumber(h.line)
-		} else if isNext {
+		if isNext && !h.followsEnd {
+			r.lines.use(h.lines...)
 			run.dangling = true
 		}
 		return
 	}
 	if h.followsEnd {
-		r.unowned.addNumber(h.line)
 		run.wasMisread = true
 		return
 	}
+	r.lines.use(h.lines...)
 	r.adoptTrailingBlocks()
 	run.Ends = h.ends
 	run.closed = true
@@ -220,14 +215,9 @@ func (r *tlcReader) finishTraces(o readOptions) ([]*Run, error) {
 			unread.addNumber(i + 1)
 		}
 	}
-	warnings := slices.Concat(
-		r.strays.leftOutWarning("values outside of any state"),
-		r.skipped.leftOutWarning("text inside a state that is no value"),
-		r.unowned.leftOutWarning("a heading of another run"),
-		unread.formatWarning(
-			"Trace %s of the file is left out: it is cut or cannot be read.",
-			"Traces %s of the file are left out: they are cut or cannot be read.",
-		),
+	warnings := unread.formatWarning(
+		"Trace %s of the file is left out: it is cut or cannot be read.",
+		"Traces %s of the file are left out: they are cut or cannot be read.",
 	)
 	lacksClosingLines := r.messages.opened && r.messages.search == nil
 	kind := r.messages.next.Kind

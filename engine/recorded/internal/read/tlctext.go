@@ -12,10 +12,10 @@ import (
 
 // tlcText is the format of TLC's console output: plain, or with -tool, -difftrace, -dfid or
 // -continue.
-var tlcText = &format{is: hasTLCTrace, read: readTLCText}
+var tlcText = &format{is: hasTLCTrace, read: readTLCText, isChatter: isTLCChatter}
 
 // tlcNoTrace is an output of TLC without a trace. Reading it gives a [noTraceError].
-var tlcNoTrace = &format{is: isTLCOutput, read: readTLCText}
+var tlcNoTrace = &format{is: isTLCOutput, read: readTLCText, isChatter: isTLCChatter}
 
 var (
 	actionHeading = newLineMarker(": <", `(?:State |STATE )?\d+: <[^<]`)
@@ -51,7 +51,7 @@ func isTLCOutput(text string) bool {
 }
 
 func readTLCText(ctx context.Context, in source) ([]*Run, error) {
-	r := tlcReader{values: map[string]value.Value{}, blockOf: map[string]int{}}
+	r := tlcReader{lines: in.lines, values: map[string]value.Value{}, blockOf: map[string]int{}}
 	for line := range strings.SplitSeq(in.text, "\n") {
 		r.line++
 		if r.line%1024 == 0 && ctx.Err() != nil {
@@ -68,10 +68,11 @@ type assignmentBlock struct {
 	heading  *heading // nil if it is lost, or if the block is no state
 	names    []string
 	texts    []string
-	lines    []int
-	adjacent bool // only blank lines stand between it and the block before
-	spaced   bool // a blank line stands before its first assignment
-	torn     bool // a blank line stands before another assignment, and not before the first
+	lines    []int // of each assignment
+	further  []int // the lines that continue a value
+	adjacent bool  // only blank lines stand between it and the block before
+	spaced   bool  // a blank line stands before its first assignment
+	torn     bool  // a blank line stands before another assignment, and not before the first
 }
 
 // tlcReader splits the output of TLC into headings, blocks of assignments and messages. A value ends
@@ -80,15 +81,17 @@ type assignmentBlock struct {
 // also marks it as torn, because a heading may be lost there.
 type tlcReader struct {
 	line     int
+	lines    *ledger
 	messages tlcMessages
 	values   map[string]value.Value // by their text: most values are those of the state before
 
-	heading       *heading // the last heading, until its first assignment is read
-	inEnvelope    bool
-	afterBlank    bool
-	afterFence    bool  // a fence stands after the last assignment
-	wasCutAtFence bool  // only a fence has kept some assignment from joining a state
-	prose         []int // lines of other text since the last assignment
+	heading         *heading // the last heading, until its first assignment is read
+	inEnvelope      bool
+	afterBlank      bool
+	afterFence      bool  // a fence stands after the last assignment
+	wasCutAtFence   bool  // only a fence has kept some assignment from joining a state
+	afterProse      bool  // other text stands after the last assignment
+	laterParagraphs []int // the lines of the current error after its first blank line
 
 	block    *assignmentBlock
 	blocks   int            // the number of blocks so far
@@ -100,9 +103,6 @@ type tlcReader struct {
 
 	runs    []*tlcRun
 	orphans []*assignmentBlock // blocks without a heading since the last state
-	strays  faultList          // lines with values that belong to no state
-	skipped faultList          // lines of other text inside a state
-	unowned faultList          // headings without values that follow the end of a run
 }
 
 func (r *tlcReader) readLine(line string) {
@@ -123,16 +123,19 @@ func (r *tlcReader) readLine(line string) {
 	case isHeading:
 		r.endBlock()
 		r.messages.endError()
+		r.useLaterParagraphs()
 		r.endHeading()
-		h.line = r.line
+		h.lines = []int{r.line}
 		h.followsEnd = r.messages.separatesRuns
 		r.messages.separatesRuns = false
 		r.heading = &h
 	case !marked && r.continuesValue(line):
 		r.addToValue(line)
+		r.block.further = append(r.block.further, r.line)
 	case isAssignment && r.expectsAssignment(name, marked):
 		r.beginAssignment(name, text)
-	case r.heading != nil && r.heading.continueWith(line): // the line has become part of the heading
+	case r.heading != nil && r.heading.continueWith(line):
+		r.heading.lines = append(r.heading.lines, r.line)
 	default:
 		r.readMessage(line)
 	}
@@ -144,17 +147,45 @@ func (r *tlcReader) readMessage(line string) {
 	if hasAnyPrefix(line, errorLines) {
 		r.endBlock() // a run of one state takes its finding here, before the error gives another one
 	}
-	if r.messages.readLine(line) {
-		r.endBlock()
-		r.closeRun()
-	} else {
-		r.prose = append(r.prose, r.line)
+	if r.messages.envelopes > 0 && !r.messages.inState {
+		r.lines.use(r.line)
 	}
+	switch kind := r.messages.readLine(line); kind {
+	case otherText, remarkedViolation:
+		r.afterProse = true
+		if kind == remarkedViolation {
+			r.lines.use(r.line)
+		}
+		return
+	case errorText:
+		if r.afterBlank || r.laterParagraphs != nil {
+			r.laterParagraphs = append(r.laterParagraphs, r.line)
+		} else {
+			r.lines.use(r.line)
+		}
+	case announcement:
+		r.lines.use(r.line)
+		r.useLaterParagraphs()
+	case searchLine:
+		if hasAnyPrefix(line, openingLines) {
+			r.laterParagraphs = nil
+		}
+		r.useLaterParagraphs()
+	}
+	r.endBlock()
+	r.closeRun()
+}
+
+// useLaterParagraphs is called when TLC's output goes on after an error. Only then is it certain that the text after a
+// blank line was part of that error.
+func (r *tlcReader) useLaterParagraphs() {
+	r.lines.use(r.laterParagraphs...)
+	r.laterParagraphs = nil
 }
 
 // continuesValue reports whether a line belongs to the value that is being read.
 func (r *tlcReader) continuesValue(line string) bool {
-	if r.block == nil || len(r.prose) > 0 {
+	if r.block == nil || r.afterProse {
 		return false
 	}
 	text := r.value.String()
@@ -181,7 +212,7 @@ func (r *tlcReader) expectsAssignment(name string, marked bool) bool {
 	}
 	_, known := r.blockOf[name]
 	beginsInitialState := r.messages.initial && r.block == nil
-	continuesBlock := r.block != nil && !r.afterBlank && len(r.prose) == 0
+	continuesBlock := r.block != nil && !r.afterBlank && !r.afterProse
 	return r.heading != nil || known || beginsInitialState || continuesBlock
 }
 
@@ -190,14 +221,14 @@ func (r *tlcReader) expectsAssignment(name string, marked bool) bool {
 func (r *tlcReader) beginAssignment(name, text string) {
 	last, known := r.blockOf[name]
 	begins := r.block == nil || last == r.blocks
-	if !begins && len(r.prose) > 0 { // after prose, only a known variable continues a state with a heading
+	if !begins && r.afterProse { // after prose, only a known variable continues a state with a heading
 		begins = !known || r.block.heading == nil
 	}
 	isQuoted := !begins && r.afterFence && r.block.heading != nil && !r.continuesStateAfterFence(name)
 	r.afterFence = false
 	r.wasCutAtFence = r.wasCutAtFence || isQuoted
 	if begins || isQuoted {
-		adjacent := r.block != nil && len(r.prose) == 0 && !isQuoted
+		adjacent := r.block != nil && !r.afterProse && !isQuoted
 		r.endBlock()
 		if r.heading != nil && r.heading.ends != trace.Stopped {
 			r.endHeading()
@@ -211,11 +242,8 @@ func (r *tlcReader) beginAssignment(name, text string) {
 	} else {
 		r.endValue()
 		r.block.torn = r.block.torn || r.afterBlank && !r.block.spaced
-		for _, line := range r.prose {
-			r.skipped.addNumber(line)
-		}
 	}
-	r.prose = r.prose[:0]
+	r.afterProse = false
 	r.blockOf[name] = r.blocks
 	r.block.names = append(r.block.names, name)
 	r.block.lines = append(r.block.lines, r.line)
@@ -234,7 +262,7 @@ func (r *tlcReader) continuesStateAfterFence(name string) bool {
 	for i, text := range r.block.texts {
 		printsAll = printsAll || run.printed[r.block.names[i]] == text
 	}
-	return run.printed[name] != "" && (len(r.prose) == 0 || printsAll)
+	return run.printed[name] != "" && (!r.afterProse || printsAll)
 }
 
 func (r *tlcReader) endValue() {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -13,7 +14,11 @@ import (
 
 // toolboxCopy is the format in which the TLA+ Toolbox copies its error trace: a sequence of
 // records, whose field _TEAction describes the action.
-var toolboxCopy = &format{is: func(text string) bool { return toolboxStartOffset(text) >= 0 }, read: readToolboxCopy}
+var toolboxCopy = &format{
+	is:        func(text string) bool { return toolboxStartOffset(text) >= 0 },
+	read:      readToolboxCopy,
+	isChatter: func(line string) bool { return isSequenceBracket(line) || verdictLine.MatchString(line) },
+}
 
 const actionField = "_TEAction"
 
@@ -42,14 +47,15 @@ func readToolboxCopy(ctx context.Context, in source) ([]*Run, error) {
 		t := newRun("TLC")
 		t.Finding = messages.next
 		t.isOfAction = t.Finding.Kind == Property && !messages.temporal
-		var err error
-		if text, err = t.readRecords(ctx, text[start:]); err != nil && len(traces) > 0 {
-			traces[0].warn(fmt.Sprintf("Trace %d of the file and those after it are left out: %v.", len(traces)+1, err))
+		rest, err := t.readRecords(ctx, text[start:], in.lines)
+		if err != nil && len(traces) > 0 {
+			in.leaveOutRest(text[start:], traces, err)
 			break
 		}
 		if err != nil {
 			return nil, err
 		}
+		text = rest
 		traces = append(traces, t)
 	}
 	return traces, nil
@@ -64,13 +70,13 @@ func readRemarks(text string) (messages tlcMessages) {
 }
 
 // readRecords reads the records with which text begins, and returns the text after them.
-func (t *Run) readRecords(ctx context.Context, text string) (rest string, err error) {
-	var comments faultList
+func (t *Run) readRecords(ctx context.Context, text string, lines *ledger) (rest string, err error) {
 	for strings.HasPrefix(text, "[") && ctx.Err() == nil {
-		if text, err = t.cutRecord(text); err != nil {
+		if rest, err = t.cutRecord(text); err != nil {
 			return "", err
 		}
-		text = strings.TrimLeft(text, ", \t\n")
+		lines.useBetween(text, rest)
+		text = strings.TrimLeft(rest, ", \t\n")
 		// Somebody may have written between two records.
 		if !hasAnyPrefix(text, []string{"[", ">>"}) {
 			if next := toolboxStartOffset(text); next > 0 && !strings.Contains(text[:next], "<<") {
@@ -78,7 +84,6 @@ func (t *Run) readRecords(ctx context.Context, text string) (rest string, err er
 					t.wasMisread = true
 					break
 				}
-				comments.addNumber(t.lastStateNumber())
 				text = text[next:]
 			}
 		}
@@ -86,10 +91,6 @@ func (t *Run) readRecords(ctx context.Context, text string) (rest string, err er
 	if err := ctx.Err(); err != nil {
 		return "", err
 	}
-	t.warn(comments.formatWarning(
-		"The text after state %s is no record, and is left out.",
-		"The texts after states %s are no records, and are left out.",
-	)...)
 	t.warnOfMissingStates(1)
 	t.warnOfMissingVariables()
 	if !strings.HasPrefix(text, ">>") {
@@ -126,6 +127,9 @@ func (t *Run) addRecord(record value.Value) {
 		if key.Text != actionField {
 			s.Vars = append(s.Vars, trace.Var{Name: key.Text, Value: field})
 			continue
+		}
+		if field.Kind != value.Record || slices.ContainsFunc(field.Items, func(v value.Value) bool { return v.Kind == value.Opaque }) {
+			t.warn(fmt.Sprintf("The action of state %d cannot be read.", s.Number))
 		}
 		if n, err := strconv.Atoi(trace.NestedField(field, "position").Text); err == nil {
 			s.Number = n

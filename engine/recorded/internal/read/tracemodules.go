@@ -10,7 +10,7 @@ import (
 // Some traces are modules, such as Apalache's counterexample1.tla and TLC's MC_TTrace_….tla. A model's folder keeps them
 // from earlier checks. So one with another run is named, whereas a second trace of another format is refused.
 
-// A moduleWithRun is a trace in the form of a module.
+// A moduleWithRun is a trace in the form of a module, or a specification that has something else in its file.
 type moduleWithRun struct {
 	name string
 	document
@@ -23,7 +23,9 @@ var errTooCostlyToCompare = errors.New("the module needs more memory than its si
 func (c *fileCollection) describeUnshownRuns(ctx context.Context) []string {
 	var names faultList
 	for _, m := range c.modulesWithRuns {
-		if ctx.Err() == nil && c.hasOtherRun(ctx, m) {
+		if m.kind != tlaModule && m.kind != traceSpec {
+			c.warnings = append(c.warnings, cmp.Or(m.name, "A file")+" is read as a specification, so the trace, graph or log in it is left out.")
+		} else if ctx.Err() == nil && c.hasOtherRun(ctx, m) {
 			names.addName(cmp.Or(m.name, "a module"))
 		}
 	}
@@ -38,7 +40,7 @@ func (c *fileCollection) describeUnshownRuns(ctx context.Context) []string {
 func (c *fileCollection) hasOtherRun(ctx context.Context, m moduleWithRun) bool {
 	o := c.readOptions
 	o.checkMemory = func(Memory) error { return errTooCostlyToCompare } // a server's check could refuse all files
-	runs, err := source{m.document, o}.readTraces(ctx, m.kind)
+	runs, err := source{document: m.document, readOptions: o}.readTraces(ctx, m.kind)
 	if err != nil {
 		return errors.Is(err, errTooCostlyToCompare)
 	}

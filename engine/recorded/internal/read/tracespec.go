@@ -15,10 +15,15 @@ import (
 var traceSpec = &format{
 	is:   func(text string) bool { return strings.Contains(text, "_TETrace") && traceModule.occursIn(text) },
 	read: readTraceSpec,
+
+	isChatter: isModuleChatter,
 }
 
 var (
 	traceModule = newLineMarker("_TETrace", `(?:\\\*\s*)?-{4,}\s*MODULE\s+\S+_TETrace\b`)
+
+	outerModule = regexp.MustCompile(`(?m)^[ \t]*-{4,}\s*MODULE\s+\S+_TTrace_`)
+	configHead  = newLineMarker("CONFIG", `-{4,}\s*CONFIG\b`)
 
 	traceSequence    = regexp.MustCompile(`(?m)^\s*-{4,}\s*MODULE\s+(\S+)_TETrace\b[^=]*\btrace\s*==\s*<<\s*`)
 	lassoStart       = regexp.MustCompile(`(?m)^\s*_TTraceLassoStart\s*=\s*(\d+)`)
@@ -43,6 +48,7 @@ func readTraceSpec(ctx context.Context, in source) ([]*Run, error) {
 	if len(t.States) == 0 {
 		return nil, errors.New("the first state of this module of TLC is cut or cannot be read: copy the file again")
 	}
+	in.useGeneratedModules(m[0])
 	t.warnOfMissingVariables()
 	start := 0
 	if m := lassoStart.FindStringSubmatch(rest); m != nil {
@@ -63,4 +69,18 @@ func readTraceSpec(ctx context.Context, in source) ([]*Run, error) {
 		t.Finding.Kind = Property
 	}
 	return []*Run{t}, nil
+}
+
+// useGeneratedModules enters the lines that TLC has written with the module at an offset: from the outer module
+// before it to the configuration after it.
+func (in source) useGeneratedModules(offset int) {
+	start := offset
+	for _, head := range outerModule.FindAllStringIndex(in.text[:offset], -1) {
+		start = head[0]
+	}
+	rest := afterModuleEnd(in.text[offset:])
+	if config := configHead.index(rest); config >= 0 && !outerModule.MatchString(rest[:config]) {
+		rest = afterModuleEnd(rest[config:])
+	}
+	in.lines.useBetween(in.text[start:], rest)
 }

@@ -16,6 +16,7 @@ const maxListed = 5
 type faultList struct {
 	count     int
 	first     []string
+	inRanges  int  // how many more than one the items of first stand for, such as "3 to 7"
 	inEntries bool // it lists the entries of an array where a warning speaks of lines
 }
 
@@ -34,7 +35,7 @@ func (t *faultList) addName(name string) {
 // formatList returns "3", "3 and 7" or "1, 2, 3, 4, 5 and 20 more".
 func (t *faultList) formatList() string {
 	items := t.first
-	if more := t.count - len(items); more > 0 {
+	if more := t.count - len(items) - t.inRanges; more > 0 {
 		items = append(slices.Clip(items), sentences.Number(more)+" more")
 	}
 	if len(items) < 2 {

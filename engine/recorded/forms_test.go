@@ -346,7 +346,7 @@ func TestEachTraceOfAFile(t *testing.T) {
 
 func TestRequestIDIsNoProcess(t *testing.T) {
 	s := openText(t, repeat(20, "\n", func(i int) string { return fmt.Sprintf(`{"id":"r%d","event":"get"}`, i) }))
-	if !strings.HasPrefix(s.Mechanic, "No field names a process") {
+	if !strings.HasPrefix(s.Mechanic, "No field is taken for the process") {
 		t.Errorf("the log is described as %q, want it to say that no field names a process", s.Mechanic)
 	}
 }

@@ -44,6 +44,8 @@ func TestMisreadFileIsReadAnewUnderItsStoredID(t *testing.T) {
 		{name: "parts of a time", files: raceLogs(protobuf, protobuf), marker: "merged logs"},
 		{name: "a log that was sorted by mistake", files: inOrder, marker: "sorted lines"},
 		{name: "a log that was not sorted", files: files{file(t, "misread/joined.ndjson")}},
+		{name: "nodes in a prefix", files: files{{Content: []byte(election("n#-1 | ", ""))}}},
+		{name: "nodes with one pid", files: files{{Content: []byte(election("", `"pid": 1, "hostname": "n#", `))}}},
 		{name: "a state of constants", files: files{file(t, "misread/state-of-constants.tla")}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

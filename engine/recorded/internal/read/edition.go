@@ -19,9 +19,16 @@ type edition int8
 // The editions, the newest first.
 const (
 	currentEdition    edition = iota
+	ungroupedEdition          // only the names of fields and files decide the processes of a log
 	allEdgesEdition           // the edges of a graph that TLC has refused are steps
 	unthreadedEdition         // tid and start are not the process and the time of a log
 	unmergedEdition           // each log is a run of its own, and two traces need not agree in their values
+)
+
+// The ends of the marker of files whose reading has changed.
+const (
+	correctedMarker = ", corrected" // since release 0.21
+	regroupedMarker = ", regrouped" // since release 0.22
 )
 
 // marker returns the marker of new files. It is empty for most.
@@ -31,7 +38,10 @@ func (c *fileCollection) marker() string {
 		marker = c.traces[0].reading
 	}
 	if c.wasMisread() {
-		marker += ", corrected"
+		marker += correctedMarker
+	}
+	if len(c.traces) > 0 && c.traces[0].isRegrouped {
+		marker += regroupedMarker
 	}
 	return marker
 }
@@ -51,8 +61,13 @@ func (c *fileCollection) earlierMarkers(ctx context.Context, files []File) []str
 		if c.hasExampleName() && slices.ContainsFunc(c.traces, (*Run).lacksVerdict) {
 			all = append(all, exampleMarker)
 		}
-		if t.Log && t.wasMisread {
+		if t.Log && t.wasMisread || t.isRegrouped {
 			all = append(all, markersOfOtherOrders(t.reading)...)
+		}
+		if t.isRegrouped {
+			for _, marker := range markersOfOtherOrders(t.reading) {
+				all = append(all, marker+correctedMarker)
+			}
 		}
 		if t.hasThreads {
 			options := c.readOptions
@@ -75,7 +90,7 @@ const (
 	byStartMarker = " by start" // follows mergedMarker
 )
 
-// markersOfOtherOrders returns the markers that a log may have had while its times were misread.
+// markersOfOtherOrders returns the markers that a log may have had while its times or processes were misread.
 func markersOfOtherOrders(marker string) []string {
 	if merged := strings.TrimSuffix(marker, byStartMarker); strings.HasSuffix(merged, mergedMarker) {
 		return []string{merged, merged + byStartMarker}

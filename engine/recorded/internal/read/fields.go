@@ -116,6 +116,11 @@ func lookupPath(object value.Value, path string) (value.Value, bool) {
 	return v, v.Kind != value.None
 }
 
+// isNamedLike reports whether a dotted path ends with one of the names, ignoring case.
+func isNamedLike(path string, names ...string) bool {
+	return trace.ContainsFold(names, trace.LastPathElement(path))
+}
+
 // field is a variable of a log with its path: "event.role".
 type field struct {
 	trace.Var

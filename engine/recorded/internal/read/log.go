@@ -74,29 +74,10 @@ func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine,
 	if err != nil {
 		return nil, err
 	}
-	best, first, err := r.fields.findLayouts(all)
-	if err == nil && r.edition < unthreadedEdition && hasThreads(all, best) {
-		if best.Process == "" {
-			fields := r.fields
-			fields.Process = threadField
-			r.trace.reading = "threads, "
-			best, first, err = fields.findLayouts(all)
-		}
-		best.hasThreads = true
-		r.trace.hasThreads = true
-	}
-	lacksProcess := err == nil && best.Process == ""
-	asksForFile := err != nil && r.fields.Process == fileField
-	if len(files) > 1 && (lacksProcess || asksForFile) {
-		r.trace.reading = nameProcessesByFile(all)
-		fields := r.fields
-		fields.Process = fileField
-		best, first, err = fields.findLayouts(all)
-	}
-	if err != nil {
+	if all, err = r.chooseLayout(all, len(files)); err != nil {
 		return nil, err
 	}
-	lines, warnings := r.chooseLayout(all, best, first)
+	lines, warnings := r.layout.keepEventLines(all)
 	if len(lines) == 0 {
 		return nil, fmt.Errorf("no line of this log has both %s and %s: choose other fields with --process and --event", r.layout.Process, r.layout.Event)
 	}
@@ -147,64 +128,6 @@ func (r *logReader) scanFiles(ctx context.Context, files []logFile) (all []logLi
 		r.trace.warn(warnings...)
 	}
 	return all, nil
-}
-
-// The fields of a log that has a line for each operation of a thread.
-const (
-	threadField     = "tid"
-	threadTimeField = "start"
-)
-
-// hasThreads reports whether most lines have both tid and start, and no other field names their process. A tid
-// without start could also be the ID of a transaction.
-func hasThreads(lines []logLine, y logLayout) bool {
-	isCommon := func(path string) bool { return 2*countLinesWithField(lines, path) > len(lines) }
-	if !isCommon(threadField) || !isCommon(threadTimeField) {
-		return false
-	}
-	return y.Process == threadField || y.Process == "" && !looksLikeRequestID(lines, threadField)
-}
-
-// fileField is the field that lines get if only the name of their file tells their process.
-const fileField = "file"
-
-// nameProcessesByFile adds [fileField] to each line, with a process name taken from the name of the line's file. It
-// returns a text with these names, which becomes part of the ID.
-func nameProcessesByFile(lines []logLine) string {
-	var files []*logFile
-	var stems []string
-	for _, l := range lines {
-		if !slices.Contains(files, l.file) {
-			stem, _, _ := strings.Cut(l.file.name, ".")
-			files = append(files, l.file)
-			stems = append(stems, stem)
-		}
-	}
-	_, names := cutCommonPrefix(stems)
-	for i, l := range lines {
-		name := value.Of(value.Text, names[slices.Index(files, l.file)])
-		lines[i].object.Keys = slices.Concat([]value.Value{value.Of(value.Text, fileField)}, l.object.Keys)
-		lines[i].object.Items = slices.Concat([]value.Value{name}, l.object.Items)
-	}
-	return fmt.Sprintf("the processes %q, ", names)
-}
-
-// chooseLayout sets r.layout to best. It returns the lines that are events, and warnings about the other lines.
-// first is the layout of the first releases. The marker of the log says whether that has kept other lines.
-func (r *logReader) chooseLayout(all []logLine, best, first logLayout) (lines []logLine, warnings []string) {
-	r.layout = best
-	lines, warnings = best.keepEventLines(all)
-	if best.Fields == first.Fields {
-		return lines, warnings
-	}
-	firstLines, _ := first.keepEventLines(all)
-	if slices.EqualFunc(lines, firstLines, func(a, b logLine) bool { return &a.object.Items[0] == &b.object.Items[0] }) {
-		r.trace.IsRevised = true
-	} else {
-		r.trace.unsortedReading = "the lines with " + best.Process + " and " + best.Event
-		r.trace.reading += r.trace.unsortedReading
-	}
-	return lines, warnings
 }
 
 // learnNames records the process and the field names of a line. They are collected in advance, so that every state

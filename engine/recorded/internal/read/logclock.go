@@ -77,7 +77,9 @@ func findClocks(lines []logLine, streams [][]int, layout logLayout) (clocks []*l
 		return clocks
 	}
 	if !slices.ContainsFunc(clocks, func(c *logClock) bool { return c.kind == wallTime }) {
-		if c := readClock("", lines, streams, newTimePrefixReader()); c != nil {
+		prefixOf := newPrefixReader()
+		readPrefix := func(l logLine) value.Value { return value.Of(value.Text, dateTime.FindString(prefixOf(l))) }
+		if c := readClock("", lines, streams, readPrefix); c != nil {
 			clocks = append(clocks, c)
 		}
 	}
@@ -217,19 +219,6 @@ func isVectorClockPerLine(lines []logLine, streams [][]int, read func(logLine) v
 		}
 	}
 	return true
-}
-
-// newTimePrefixReader returns a function that finds the time in the text before the object of a
-// line.
-func newTimePrefixReader() func(logLine) value.Value {
-	texts := map[*logFile][]string{}
-	return func(l logLine) value.Value {
-		if texts[l.file] == nil {
-			texts[l.file] = strings.Split(l.file.decoded, "\n")
-		}
-		prefix, _, _ := strings.Cut(trace.TruncateLineForMatching(texts[l.file][l.number-1]), "{")
-		return value.Of(value.Text, dateTime.FindString(prefix))
-	}
 }
 
 // linesWhereClockGoesBack returns the lines whose stamp is less than that of the line before them

@@ -76,28 +76,6 @@ func guessProcessField(lines []logLine, paths []string, count map[string]int) st
 	return best
 }
 
-// looksLikeRequestID reports whether a field has too many values for processes, like the ID of a
-// request.
-func looksLikeRequestID(lines []logLine, path string) bool {
-	seen := map[string]bool{}
-	n := 0
-	for _, l := range lines {
-		if v, ok := lookupPath(l.object, path); ok {
-			n++
-			seen[v.Name()] = true
-			if len(seen) > maxLogProcesses {
-				return true
-			}
-		}
-	}
-	// In a short log, each node may well have one line.
-	enough := 50
-	if strings.EqualFold(path[strings.LastIndexByte(path, '.')+1:], "id") {
-		enough = 5
-	}
-	return len(seen) == n && n >= enough
-}
-
 func countLinesWithField(lines []logLine, path string) int {
 	n := 0
 	for _, l := range lines {
@@ -106,4 +84,8 @@ func countLinesWithField(lines []logLine, path string) int {
 		}
 	}
 	return n
+}
+
+func looksLikeRequestID(lines []logLine, path string) bool {
+	return readColumn(lines, path).looksLikeRequestID(path)
 }

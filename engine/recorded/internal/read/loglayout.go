@@ -19,6 +19,10 @@ type logLayout struct {
 	hasReceipts          bool   // a message has one line when it is sent, and another when it is received
 	hasThreads           bool   // the field start is the time of a line, unless another field has one
 	isGuessed            bool   // Process was guessed; only then does the line of a receipt belong to the receiver
+
+	processFields []string // the fields that are named like a process, the likeliest first
+	placeFields   []string // those that are named like a host
+	endPaths      []string // the likeliest fields of a sender and a receiver
 }
 
 // Events that only say in which direction a message goes.
@@ -81,10 +85,13 @@ func (f Fields) guessLayout(lines []logLine, known []string, count map[string]in
 		known = slices.DeleteFunc(slices.Clone(known), func(path string) bool { return count[path] < 2 })
 	}
 	y := logLayout{Fields: f, isGuessed: f.Process == ""}
+	y.processFields = candidateFields(processNames, known, count, f.Event)
+	y.placeFields = candidateFields(placeNames, known, count, f.Event)
 	if y.isGuessed {
-		y.Process = guessProcessField(lines, candidateFields(processNames, known, count, f.Event), count)
+		y.Process = guessProcessField(lines, y.processFields, count)
 	}
 	if sender, receiver := findSenderAndReceiverPaths(f.endFields(), known, count); sender != "" {
+		y.endPaths = []string{sender, receiver}
 		if y.Process == sender {
 			y.receiver = receiver
 		} else if y.isGuessed && linesAreMessages(lines, sender, receiver, y.Process) {
@@ -165,7 +172,7 @@ func linesAreMessages(lines []logLine, sender, receiver, process string) bool {
 		}
 		messages++
 		isAnEnd := own == from || own == to
-		if own != "" && (isAnEnd || !strings.EqualFold(trace.LastPathElement(process), "id")) {
+		if own != "" && (isAnEnd || !isNamedLike(process, "id")) {
 			owned++
 		}
 	}
@@ -199,11 +206,13 @@ func senderOrReceiverIn(record value.Value, names []string) string {
 // describe returns a sentence that names the fields of the processes and the events, and says if
 // they are guessed.
 func (y logLayout) describe(guessed bool) string {
-	process := "No field names a process"
+	process := "No field is taken for the process"
 	event := "no field names an event"
 	switch {
 	case y.receiver != "":
 		process = "A line is a message from " + y.Process + " to " + y.receiver
+	case y.Process == prefixField:
+		process = "Processes are named before each object"
 	case y.Process != "":
 		process = "Processes are in the field " + y.Process
 	}

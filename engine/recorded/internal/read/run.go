@@ -41,6 +41,7 @@ type Run struct {
 	reading         string // how the file was read, if that is part of its ID
 	unsortedReading string // the value that reading had in release 0.5, which did not sort logs
 	wasMisread      bool   // release 0.21 may have given it other steps
+	isRegrouped     bool   // it is a log to which release 0.22 may have given other processes, messages or values
 	hasThreads      bool   // it is a log with tid and start, which unthreadedEdition reads differently
 }
 

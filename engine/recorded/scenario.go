@@ -12,6 +12,7 @@ import (
 	"interleave/engine/recorded/internal/infer"
 	"interleave/engine/recorded/internal/read"
 	"interleave/engine/recorded/internal/trace"
+	"interleave/engine/value"
 )
 
 // newTraceScenario returns a scenario whose run is the trace.
@@ -24,16 +25,27 @@ func newTraceScenario(t *read.Run, hash, file string, texts read.Specs) (*engine
 	property := cmp.Or(definition, t.WholeFormula())
 	sources := guess.FindNameSources()
 	namingField := guess.FindNamingField()
+	wholeStates := sync.OnceValues(func() (*read.Run, *draw.Drawer) {
+		whole := t.WithWholeStates()
+		return whole, draw.New(infer.Guess(&whole.Trace))
+	})
+	reading := func(u engine.Setup) (*read.Run, *draw.Drawer) {
+		if t.NamesProcesses() && u.Is(ProcessSetting, "none") {
+			return wholeStates()
+		}
+		return t, guessDrawer
+	}
 	newMachine := func(u engine.Setup) *traceMachine {
+		run, drawer := reading(u)
 		r := &traceMachine{
 			traceEvents:       events,
-			trace:             t,
+			trace:             run,
 			hidden:            hiddenVariables(t, u),
 			propertyVariables: property.Variables,
-			layout:            guess.Corrected(u),
+			layout:            drawer.Corrected(u),
 			source:            sources.Chosen(u),
 		}
-		r.drawer = guessDrawer.ForSetup(r.layout, r.hidden, property).ForTrace()
+		r.drawer = drawer.ForSetup(r.layout, r.hidden, property).ForTrace()
 		if hasDeclined := len(sources) > 0 && u.Is(infer.NamesSetting, "none"); r.source == nil && !hasDeclined {
 			r.namingField = namingField
 		}
@@ -64,6 +76,10 @@ func newTraceScenario(t *read.Run, hash, file string, texts read.Specs) (*engine
 	}
 	if t.Log {
 		s.Origin = engine.OriginLog
+	}
+	s.Variables = func(u engine.Setup, state engine.State) value.Value {
+		run, _ := reading(u)
+		return trace.RecordFromVars(run.OriginalVars(int(state.(position).At)))
 	}
 	s.Causes = t.CauseFinder()
 	if draw.NeedsExcerpts(&t.Trace) {

@@ -55,6 +55,12 @@ func (c *Layout) ProcessSetting() engine.Switch {
 	if c.mayHaveNoProcesses {
 		none.Note = "if " + listFirstKeys(c.Names) + " are only data"
 	}
+	if c.Original.NamesProcesses() {
+		none.Members = "each line is the whole system's state"
+	}
+	if c.Original.MayHaveWholeStates {
+		none.Note = none.Members
+	}
 	choices := []engine.Option{guess, none}
 	for _, v := range variables[:min(len(variables), maxChoices-len(choices))] {
 		choice := engine.Option{Key: v.choice, Title: keysTitlePrefix + v.Name, Members: listFirstKeys(v.keys)}

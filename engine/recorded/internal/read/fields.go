@@ -13,6 +13,7 @@ import (
 // Fields are the names of the fields of a log that say which process did what, such as
 // "event.nid". An empty one is guessed.
 type Fields struct {
+	// Process may be "none", which reads each line as the state of the whole system.
 	Process string `json:"process,omitempty"`
 	Event   string `json:"event,omitempty"`
 	// Time has a time or a clock, by which the lines are sorted. "none" keeps their order.
@@ -21,6 +22,9 @@ type Fields struct {
 	Sender   string `json:"sender,omitempty"`
 	Receiver string `json:"receiver,omitempty"`
 }
+
+// noField is the value of [Fields.Process] and [Fields.Time] that chooses none.
+const noField = "none"
 
 // hasLogOnlyField reports whether a field is given that only a log has.
 func (f Fields) hasLogOnlyField() bool { return f.Process != "" || f.Event != "" || f.Time != "" }
@@ -84,7 +88,7 @@ func (f Fields) findLayouts(lines []logLine) (best, first logLayout, err error) 
 		}
 	}
 	hasTime := func(l logLine) bool { _, ok := lookupPath(l.object, f.Time); return ok }
-	if f.Time != "" && f.Time != noTime && !slices.ContainsFunc(lines, hasTime) {
+	if f.Time != "" && f.Time != noField && !slices.ContainsFunc(lines, hasTime) {
 		return best, first, &FieldError{"time", f.Time, known}
 	}
 	return f.guessLayout(lines, known, count), logLayout{Fields: f.guessAsFirstEdition(lines, known, count)}, nil

@@ -21,11 +21,14 @@ const (
 // readLogs reads logs as one run. It guesses the fields that are not given.
 func readLogs(ctx context.Context, files []logFile, o readOptions) (*Run, error) {
 	r := &logReader{
-		readOptions:        o,
-		trace:              &Run{Trace: trace.Trace{Loop: -1, Log: true}, Tool: "your program"},
-		positions:          map[string]int{},
-		paths:              map[string]string{},
-		transientVariables: map[int][]string{},
+		readOptions: o,
+		trace:       &Run{Trace: trace.Trace{Loop: -1, Log: true}, Tool: "your program"},
+		positions:   map[string]int{},
+		paths:       map[string]string{},
+	}
+	if o.fields.Process == noField { // the guessed field still labels the steps
+		r.fields.Process = ""
+		r.hasWholeStates = true
 	}
 	lines, err := r.readEvents(ctx, files)
 	if err != nil {
@@ -52,20 +55,25 @@ func readLogs(ctx context.Context, files []logFile, o readOptions) (*Run, error)
 		}
 		r.addLineState(l)
 	}
+	if r.hasWholeStates {
+		return r.trace.WithWholeStates(), nil
+	}
+	r.trace.suggestWholeStates()
 	return r.trace, nil
 }
 
 // logReader makes a run of a log.
 type logReader struct {
 	readOptions
+	hasWholeStates bool // the user has chosen no field for the process
+
 	layout    logLayout
 	trace     *Run
 	names     []value.Value     // the names of the processes
 	positions map[string]int    // the position of each name in names
 	paths     map[string]string // of variables, by name; empty: several fields have the name
 
-	fieldNames         trace.DistinctNames // must stay stable: links contain the numbered names, in the settings that hide variables
-	transientVariables map[int][]string    // by process: the fields that its next line clears; see writeLineFields
+	fieldNames trace.DistinctNames // must stay stable: links contain the numbered names, in the settings that hide variables
 }
 
 // readEvents returns the lines of the files that are events, each with its process.
@@ -77,6 +85,7 @@ func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine,
 	if all, err = r.chooseLayout(all, len(files)); err != nil {
 		return nil, err
 	}
+	r.layout.hasWholeStates = r.hasWholeStates
 	lines, warnings := r.layout.keepEventLines(all)
 	if len(lines) == 0 {
 		return nil, fmt.Errorf("no line of this log has both %s and %s: choose other fields with --process and --event", r.layout.Process, r.layout.Event)
@@ -155,7 +164,7 @@ func (r *logReader) addLineState(l logLine) {
 	if !ok {
 		action.Name = "line"
 	}
-	if fields.Process != "" {
+	if _, ok := lookupPath(l.object, fields.Process); ok {
 		action.Args = []string{l.process}
 	}
 	j.AddLine(r.positions[l.process])
@@ -168,7 +177,7 @@ func (r *logReader) addLineState(l logLine) {
 		}
 	}
 	r.trace.States = append(r.trace.States, trace.State{Number: l.number, Action: action})
-	r.writeLineFields(r.positions[l.process], fields.otherFields(l.object), r.layout.isMessage(l))
+	r.writeLineFields(fields.otherFields(l.object), r.layout.isMessage(l))
 }
 
 // outcomeField matches the fields that describe the outcome of one event, not the state of a process.
@@ -176,27 +185,19 @@ var outcomeField = regexp.MustCompile(`(?i)^(?:err|error|exception|failure|reaso
 
 // writeLineFields writes the fields of a line to the journal. Most fields keep their value when later lines omit
 // them. Fields about a single event, such as its outcome or its message, are cleared by the process's next line.
-func (r *logReader) writeLineFields(process int, rest []field, isMessage bool) {
+func (r *logReader) writeLineFields(rest []field, isMessage bool) {
 	j := r.trace.Journal
 	ends := r.fields.endFields()
-	var passing []string
 	for _, f := range rest {
 		isPassing := isMessage || isEndField(ends, f) || outcomeField.MatchString(f.Name)
 		if r.paths[f.Name] == "" {
 			f.Name = f.path
 		}
-		name := r.fieldNames.Unique(f.Name)
-		j.Write(name, f.Value)
-		if isPassing && (len(r.names) > 0 || !f.Value.HasMembers()) {
-			passing = append(passing, name)
-		}
+		j.Write(r.fieldNames.Unique(f.Name), f.Value, isPassing)
 	}
-	for _, name := range r.transientVariables[process] {
-		if j.ClearUnwritten(name) {
-			r.trace.IsRevised = true
-		}
+	if j.EndLine() {
+		r.trace.IsRevised = true
 	}
-	r.transientVariables[process] = passing
 }
 
 // finishLog checks the size of a log that has been read, and fills in its first state.

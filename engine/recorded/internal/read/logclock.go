@@ -21,9 +21,6 @@ var (
 	vectorNames = []string{"vc", "vclock", "vector_clock", "vectorclock", "clock", "clocks"}
 )
 
-// noTime is the value of [Fields.Time] that keeps the order of the lines.
-const noTime = "none"
-
 // clockKind says how much the stamps of a clock tell about the order of lines.
 type clockKind int8
 

@@ -18,6 +18,7 @@ type logLayout struct {
 	fallbackProcessField string // the field for the process of a line that is no message
 	hasReceipts          bool   // a message has one line when it is sent, and another when it is received
 	hasThreads           bool   // the field start is the time of a line, unless another field has one
+	hasWholeStates       bool   // each line has the state of the whole system, and Process only labels its step
 	isGuessed            bool   // Process was guessed; only then does the line of a receipt belong to the receiver
 
 	processFields []string // the fields that are named like a process, the likeliest first
@@ -65,7 +66,7 @@ func (y logLayout) keepEventLines(lines []logLine) (kept []logLine, warnings []s
 		_, hasProcess := lookupPath(l.object, f.Process)
 		_, hasEvent := lookupPath(l.object, f.Event)
 		switch {
-		case !hasProcess && f.Process != "":
+		case !hasProcess && f.Process != "" && !y.hasWholeStates:
 			noProcess.addLine(l)
 		case !hasEvent && f.Event != "":
 			noEvent.addLine(l)
@@ -209,6 +210,8 @@ func (y logLayout) describe(guessed bool) string {
 	process := "No field is taken for the process"
 	event := "no field names an event"
 	switch {
+	case y.hasWholeStates:
+		process = "Each line is the whole system's state"
 	case y.receiver != "":
 		process = "A line is a message from " + y.Process + " to " + y.receiver
 	case y.Process == prefixField:

@@ -40,7 +40,7 @@ func newLogOrder(lines []logLine, layout logLayout) *logOrder {
 		first, second := lines[a[0]].process, lines[b[0]].process
 		return cmp.Or(len(first)-len(second), strings.Compare(first, second))
 	})
-	if layout.Time == noTime {
+	if layout.Time == noField {
 		return o
 	}
 	for _, c := range findClocks(lines, o.streams, layout) {
@@ -58,7 +58,7 @@ func newLogOrder(lines []logLine, layout logLayout) *logOrder {
 // trace say how they were ordered.
 func (r *logReader) orderLines(ctx context.Context, lines []logLine) ([]logLine, error) {
 	o := newLogOrder(lines, r.layout)
-	if o.clock == nil && r.fields.Time != "" && r.fields.Time != noTime {
+	if o.clock == nil && r.fields.Time != "" && r.fields.Time != noField {
 		return nil, fmt.Errorf("the field %s is no time or clock in most lines of each process: choose another one with --time", r.fields.Time)
 	}
 	r.trace.wasMisread = o.wasMisread

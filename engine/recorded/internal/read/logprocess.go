@@ -28,7 +28,9 @@ func (r *logReader) chooseLayout(all []logLine, files int) ([]logLine, error) {
 	}
 	better := y.findBetterProcessField(named, current)
 	if better == current {
-		r.trace.warn(y.explainMissingProcess(all)...)
+		if !r.hasWholeStates {
+			r.trace.warn(y.explainMissingProcess(all)...)
+		}
 		return named, nil
 	}
 	r.trace.isRegrouped = true

@@ -24,7 +24,8 @@ type Journal struct {
 type journalLine struct {
 	process int
 	fields  []int   // the fields whose value it changes
-	written []int32 // the fields that it has
+	written []int32 // the fields that it has, or clears
+	passing []int32 // those of them that the next line of its process clears
 }
 
 type journalSlot struct{ field, process int }
@@ -51,8 +52,9 @@ func (j *Journal) AddLine(process int) {
 	j.lines = append(j.lines, journalLine{process: process})
 }
 
-// Write sets a field of the process of the last line.
-func (j *Journal) Write(name string, v value.Value) {
+// Write sets a field of the process of the last line. The field keeps its value when later lines omit it, unless
+// isPassing says that it is about a single event.
+func (j *Journal) Write(name string, v value.Value, isPassing bool) {
 	field, known := j.fieldAt[name]
 	if !known {
 		field = len(j.Fields)
@@ -64,6 +66,9 @@ func (j *Journal) Write(name string, v value.Value) {
 	line := &j.lines[state]
 	j.writtenIn[field] = state
 	line.written = append(line.written, int32(field))
+	if isPassing && (len(j.Processes) > 0 || !v.HasMembers()) {
+		line.passing = append(line.passing, int32(field))
+	}
 	slot := journalSlot{field, line.process}
 	writes := j.history[slot]
 	switch last := len(writes) - 1; {
@@ -75,14 +80,37 @@ func (j *Journal) Write(name string, v value.Value) {
 	}
 }
 
-// ClearUnwritten clears a field of the last line's process, unless that line has written the field. It reports
-// whether it cleared the field.
-func (j *Journal) ClearUnwritten(name string) bool {
-	if j.writtenIn[j.fieldAt[name]] == len(j.lines)-1 {
+// EndLine clears the passing fields of the previous line of the same process, unless the last line has them too. It
+// reports whether it cleared any.
+func (j *Journal) EndLine() (hasCleared bool) {
+	state := len(j.lines) - 1
+	own := j.statesOf[j.lines[state].process]
+	if len(own) < 2 {
 		return false
 	}
-	j.Write(name, value.Value{})
-	return true
+	for _, field := range j.lines[own[len(own)-2]].passing {
+		if j.writtenIn[field] != state {
+			j.Write(j.Fields[field], value.Value{}, false)
+			hasCleared = true
+		}
+	}
+	return hasCleared
+}
+
+// WithoutProcesses returns the journal of the same lines, in which each line sets the values of the whole system.
+func (j *Journal) WithoutProcesses() *Journal {
+	whole := NewJournal(nil)
+	for state := 1; state < len(j.lines); state++ {
+		line := j.lines[state]
+		whole.AddLine(0)
+		for _, field := range line.written {
+			if v := j.LineValue(int(field), state); v.Kind != value.None {
+				whole.Write(j.Fields[field], v, slices.Contains(line.passing, field))
+			}
+		}
+		whole.EndLine()
+	}
+	return whole
 }
 
 // LineAt returns the positions of the process and of the fields of the line that leads to a state.

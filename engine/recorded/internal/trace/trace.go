@@ -19,6 +19,8 @@ type Trace struct {
 	LacksSets bool      // it is TLC's JSON, which writes sets as sequences
 	NamedEnds EndFields // the sender and receiver fields that the user has named
 
+	MayHaveWholeStates bool // it is a log whose lines seem to have the values of all processes
+
 	// These say how earlier releases read the file, which decides the revision of its cells.
 	IsRevised      bool // its cells or events differ from those in revision 1
 	IsCorrected    bool // its values differ from those in revision 4

@@ -47,6 +47,7 @@ func TestMisreadFileIsReadAnewUnderItsStoredID(t *testing.T) {
 		{name: "nodes in a prefix", files: files{{Content: []byte(election("n#-1 | ", ""))}}},
 		{name: "nodes with one pid", files: files{{Content: []byte(election("", `"pid": 1, "hostname": "n#", `))}}},
 		{name: "lines with the whole state", files: files{{Content: []byte(lockLog)}}},
+		{name: "a broadcast", files: files{{Content: []byte(paxos)}}},
 		{name: "a state of constants", files: files{file(t, "misread/state-of-constants.tla")}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -39,6 +39,8 @@ func readLogs(ctx context.Context, files []logFile, o readOptions) (*Run, error)
 		return nil, tooManyProcessesError(r.layout.Process, n)
 	}
 	r.trace.Note = r.layout.describe(o.fields.Process == "" || o.fields.Event == "") + finder.note
+	r.trace.isRegrouped = r.trace.isRegrouped || slices.ContainsFunc(lines, hasNewRoute)
+	r.trace.warn(finder.warnings()...)
 	if lines, err = r.orderLines(ctx, lines); err != nil {
 		return nil, err
 	}
@@ -177,7 +179,7 @@ func (r *logReader) addLineState(l logLine) {
 		}
 	}
 	r.trace.States = append(r.trace.States, trace.State{Number: l.number, Action: action})
-	r.writeLineFields(fields.otherFields(l.object), r.layout.isMessage(l))
+	r.writeLineFields(l, fields.otherFields(l.object))
 }
 
 // outcomeField matches the fields that describe the outcome of one event, not the state of a process.
@@ -185,11 +187,13 @@ var outcomeField = regexp.MustCompile(`(?i)^(?:err|error|exception|failure|reaso
 
 // writeLineFields writes the fields of a line to the journal. Most fields keep their value when later lines omit
 // them. Fields about a single event, such as its outcome or its message, are cleared by the process's next line.
-func (r *logReader) writeLineFields(rest []field, isMessage bool) {
+func (r *logReader) writeLineFields(l logLine, rest []field) {
 	j := r.trace.Journal
 	ends := r.fields.endFields()
+	isMessage := r.layout.isMessage(l)
 	for _, f := range rest {
-		isPassing := isMessage || isEndField(ends, f) || outcomeField.MatchString(f.Name)
+		isGroup := len(l.messages) > 0 && l.messages[0].group != nil && matchesEndName(f.Name, ends.Receivers)
+		isPassing := isMessage || isEndField(ends, f) || isGroup || outcomeField.MatchString(f.Name)
 		if r.paths[f.Name] == "" {
 			f.Name = f.path
 		}

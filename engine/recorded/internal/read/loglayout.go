@@ -48,7 +48,8 @@ func (y logLayout) fieldsForLine(l logLine) Fields {
 }
 
 func (y logLayout) isMessage(l logLine) bool {
-	return fieldText(l, y.Process) != "" && fieldText(l, y.receiver) != ""
+	to, _ := lookupPath(l.object, y.receiver)
+	return (to.Text != "" || isListOfNames(to)) && fieldText(l, y.Process) != ""
 }
 
 // fieldText returns the text of a field without members, or "".
@@ -193,15 +194,15 @@ func matchesEndName(field string, names []string) bool {
 	})
 }
 
-// senderOrReceiverIn returns the name that a record has in a field for an end of a message, or "".
-func senderOrReceiverIn(record value.Value, names []string) string {
+// senderOrReceiverIn returns what a record has in a field for an end of a message, or no value.
+func senderOrReceiverIn(record value.Value, names []string) value.Value {
 	for i, field := range record.Keys {
 		if item := record.Items[i]; !item.HasMembers() && matchesEndName(field.Text, names) {
-			return item.Text
+			return item
 		}
 	}
 	end, _ := trace.FindMessageField(record, names)
-	return end.Text
+	return end
 }
 
 // describe returns a sentence that names the fields of the processes and the events, and says if

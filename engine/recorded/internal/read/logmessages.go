@@ -19,6 +19,7 @@ const (
 	logsReceipt
 	logsLoss
 	logsDelivery // the line is the message, and the log has no receipts
+	unclearRole
 )
 
 // loggedMessage is a message in a line of a log.
@@ -27,6 +28,7 @@ type loggedMessage struct {
 	body     value.Value
 	role     messageRole
 	label    string
+	group    *value.Value   // if it goes to several receivers: their list, or a word such as "all"
 	isLoose  bool           // its body is made of the line's own fields, which need not be the message's
 	sending  *loggedMessage // for a receipt or a loss: the matching message of an earlier line, or nil
 	line     int            // its position among the lines, while they are paired
@@ -76,6 +78,10 @@ type messageFinder struct {
 	silent    []string        // processes that have no line
 	isState   map[string]bool // the paths of the fields of lines that name no sender or receiver
 	note      string          // about ends that were guessed
+
+	habits      habits
+	needsHabits bool // a line may have a message to several receivers, or to its sender
+	copiedBytes int  // an estimate for the copies of messages to several receivers
 }
 
 // findMessages gives each line its messages. If the usual names of ends give none, it looks for
@@ -105,28 +111,35 @@ func findMessages(lines []logLine, layout logLayout) *messageFinder {
 // fillMessages sets the messages of all lines, and reports whether there are any.
 func (r *messageFinder) fillMessages(lines []logLine) (hasMessages bool) {
 	r.isState = map[string]bool{}
+	r.habits = habits{roles: map[occasion]messageRole{}, inBroadcasts: map[string]bool{}}
 	for _, l := range lines {
 		rest := r.layout.fieldsForLine(l).otherFields(l.object)
-		if !slices.ContainsFunc(rest, func(f field) bool { return isEndField(r.ends, f) }) {
+		if !slices.ContainsFunc(rest, r.namesEnd) {
 			for _, f := range rest {
 				r.isState[f.path] = true
 			}
 		}
 	}
-	for i, l := range lines {
-		fields := r.layout.fieldsForLine(l)
-		event, _ := lookupPath(l.object, fields.Event)
-		lines[i].messages = r.messagesOfLine(l, l.process, event.Name(), fields.otherFields(l.object))
-		hasMessages = hasMessages || len(lines[i].messages) > 0
+	fill := func() {
+		r.copiedBytes = 0
+		for i, l := range lines {
+			fields := r.layout.fieldsForLine(l)
+			event, _ := lookupPath(l.object, fields.Event)
+			lines[i].messages = r.messagesOfLine(l, event.Name(), fields.otherFields(l.object))
+		}
 	}
-	return hasMessages
+	fill()
+	if r.needsHabits { // they are known only now
+		fill()
+	}
+	return slices.ContainsFunc(lines, func(l logLine) bool { return len(l.messages) > 0 })
 }
 
 // messagesOfLine returns the messages of a log line. These are the records in it that name a sender and a receiver.
 // If there are none, the line itself may be a message.
-func (r *messageFinder) messagesOfLine(l logLine, process, event string, rest []field) []loggedMessage {
+func (r *messageFinder) messagesOfLine(l logLine, event string, rest []field) []loggedMessage {
 	var all []loggedMessage
-	own, hasOwn := r.messageInOwnFields(l, process, event, rest)
+	own := r.messagesInOwnFields(l, event, rest)
 	for _, f := range rest {
 		records := []value.Value{f.Value}
 		if f.Value.Kind == value.Sequence {
@@ -136,103 +149,94 @@ func (r *messageFinder) messagesOfLine(l logLine, process, event string, rest []
 			if body.Kind != value.Record {
 				continue
 			}
-			m := loggedMessage{
-				from: senderOrReceiverIn(body, r.ends.Senders),
-				to:   senderOrReceiverIn(body, r.ends.Receivers),
-				body: body,
-			}
-			if r.classifyMessage(&m, process, event) {
+			m := loggedMessage{from: senderOrReceiverIn(body, r.ends.Senders).Text, body: body}
+			r.address(&m, senderOrReceiverIn(body, r.ends.Receivers))
+			for _, m := range r.route(m, l.process, occasion{event, f.path}) {
 				m.label = trace.MessageLabel(removeEndFields(r.ends, body))
 				all = append(all, m)
 			}
 		}
 	}
-	if hasOwn && (len(all) == 0 || r.layout.isMessage(l)) {
-		return []loggedMessage{own}
+	if own != nil && (len(all) == 0 || r.layout.isMessage(l)) {
+		return own
 	}
 	return all
 }
 
-// messageInOwnFields returns the message whose ends stand among the fields of a line. One end is
-// enough if it is another process.
-func (r *messageFinder) messageInOwnFields(l logLine, process, event string, rest []field) (m loggedMessage, ok bool) {
-	m.from, m.to = r.senderAndReceiverOfLine(l, event, rest)
-	if m.from == "" && m.to == "" {
-		return m, false
+// messagesInOwnFields returns the message whose ends stand among the fields of a line, once for each receiver. One
+// end is enough if it is a process.
+func (r *messageFinder) messagesInOwnFields(l logLine, event string, rest []field) []loggedMessage {
+	from, to := r.senderAndReceiverOfLine(l, event, rest)
+	m := loggedMessage{from: from, body: value.Value{Kind: value.Record}, isLoose: true}
+	r.address(&m, to)
+	hasReceiver := m.to != "" || m.group != nil
+	if from == "" && !hasReceiver {
+		return nil
 	}
-	m.body = value.Value{Kind: value.Record}
-	m.isLoose = true
 	for _, f := range rest {
 		if f.Value.Kind == value.Record && trace.ContainsFold(trace.PayloadFields, f.Name) {
 			m.body = f.Value
 			m.isLoose = false
 			break
 		}
-		if !isEndField(r.ends, f) && !trace.ContainsFold(trace.StampFields, f.Name) && !r.isState[f.path] {
+		if !r.namesEnd(f) && !trace.ContainsFold(trace.StampFields, f.Name) && !r.isState[f.path] {
 			m.body.Keys = append(m.body.Keys, value.Of(value.Text, f.Name))
 			m.body.Items = append(m.body.Items, f.Value)
 		}
 	}
+	isMessage := r.layout.isMessage(l)
 	m.label = cmp.Or(directionWord.ReplaceAllString(event, ""), trace.MessageLabel(m.body))
-	if r.layout.isMessage(l) && !r.layout.hasReceipts {
+	if isMessage && !r.layout.hasReceipts {
 		m.label = event
 	}
 	if kind, ok := trace.FindTypeField(m.body); ok {
 		m.label = trace.SummarizeValue(m.body.Items[kind], trace.MaxSummary)
 	}
-	if r.layout.isMessage(l) && !r.layout.hasReceipts && !droppingEvent.MatchString(event) {
+	if isMessage && !r.layout.hasReceipts && !droppingEvent.MatchString(event) {
 		m.role = logsDelivery
-		return m, r.admitProcess(m.to)
+		return r.forEachReceiver(m)
 	}
-	if m.from == "" || m.to == "" {
-		isPeer := r.processes[m.from+m.to]
-		isTold := !m.isLoose || r.ends.IsNamed || directionWord.MatchString(event)
-		m.from, m.to = cmp.Or(m.from, process), cmp.Or(m.to, process)
+	process := l.process
+	at := occasion{event: event}
+	if from == "" || !hasReceiver {
+		isPeer := r.processes[from+m.to] || m.group != nil && (!m.group.HasMembers() || r.listsProcess(*m.group))
+		namesOwnEnd := from == process || m.mayGoTo(process)
+		if role := r.habits.roleAt(at); namesOwnEnd && (hasReceiver && role == logsReceipt || !hasReceiver && role == logsSending) {
+			return nil // the other end is missing
+		}
+		isTold := !m.isLoose || r.ends.IsNamed || directionWord.MatchString(event) || m.group != nil && broadcastEvent.MatchString(event)
 		if !isPeer || !isTold {
-			return m, false
+			return nil
+		}
+		m.from = cmp.Or(from, process)
+		if !hasReceiver {
+			m.to = process
 		}
 	}
-	if r.layout.isMessage(l) && receivingEvent.MatchString(event) {
+	if isMessage && receivingEvent.MatchString(event) && m.group == nil {
 		process = m.to
 	}
-	return m, r.classifyMessage(&m, process, event)
+	return r.route(m, process, at)
 }
 
-// senderAndReceiverOfLine returns the sender and the receiver that a line names in its own fields,
-// or "".
-func (r *messageFinder) senderAndReceiverOfLine(l logLine, event string, rest []field) (from, to string) {
+// senderAndReceiverOfLine returns the sender and the receiver that a line names in its own fields.
+// Either may be empty.
+func (r *messageFinder) senderAndReceiverOfLine(l logLine, event string, rest []field) (from string, to value.Value) {
 	if r.layout.isMessage(l) {
-		return fieldText(l, r.layout.Process), fieldText(l, r.layout.receiver)
+		to, _ = lookupPath(l.object, r.layout.receiver)
+		return fieldText(l, r.layout.Process), to
 	}
 	for _, f := range rest {
-		if !isEndField(r.ends, f) {
+		if !r.namesEnd(f) {
 			continue
 		}
 		if matchesEndName(f.Name, r.ends.Senders) && (!matchesEndName(f.Name, r.ends.Receivers) || receivingEvent.MatchString(event)) {
 			from = cmp.Or(from, f.Value.Text)
-		} else {
-			to = cmp.Or(to, f.Value.Text)
+		} else if to.Text == "" {
+			to = f.Value
 		}
 	}
 	return from, to
-}
-
-// classifyMessage marks a message in the line of a process as sent, received or lost. It returns
-// false if it is none of these, or if an end is no process.
-func (r *messageFinder) classifyMessage(m *loggedMessage, process, event string) bool {
-	switch {
-	case m.from == m.to:
-		return false
-	case droppingEvent.MatchString(event):
-		m.role = logsLoss
-	case process == m.from:
-		m.role = logsSending
-	case process == m.to:
-		m.role = logsReceipt
-	default:
-		return false
-	}
-	return r.admitProcess(m.from) && r.admitProcess(m.to)
 }
 
 // admitProcess reports whether a name belongs to a process. Up to a limit, it also accepts and remembers a new name

@@ -133,7 +133,7 @@ func (p *messagePairer) addMessage(m *loggedMessage) {
 // can still be about one message.
 func (p *messagePairer) countDifferences(sent, got *loggedMessage) (n int, ok bool) {
 	if !sent.isLoose && !got.isLoose {
-		return 0, agreeInCommonFields(sent.body, got.body)
+		return 0, agreeInCommonFields(sent.withoutGroup(), got.body)
 	}
 	if sent.label != got.label && p.labels[got.label] {
 		return 0, false
@@ -147,6 +147,19 @@ func (p *messagePairer) countDifferences(sent, got *loggedMessage) (n int, ok bo
 		}
 	}
 	return n, true
+}
+
+// withoutGroup returns the body of a message without its list of receivers, where a receipt may name only its own.
+func (m *loggedMessage) withoutGroup() value.Value {
+	body := m.body
+	if m.group == nil {
+		return body
+	}
+	if i := slices.IndexFunc(body.Items, m.group.Equal); i >= 0 {
+		body.Keys = slices.Delete(slices.Clone(body.Keys), i, i+1)
+		body.Items = slices.Delete(slices.Clone(body.Items), i, i+1)
+	}
+	return body
 }
 
 // agreeInCommonFields reports whether two values are equal in all fields that both have, except for

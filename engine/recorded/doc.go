@@ -1,5 +1,6 @@
 // Package recorded opens what other tools have written: traces of TLC, Apalache and Quint, state
-// graphs of TLC, and logs of programs. A reader never drops a part of a file without a warning.
+// graphs of TLC, and logs of programs. Each line of a file is used, is known chatter of its tool, or is
+// counted in a warning.
 //
 // This package makes scenarios, whose machines step through a trace or a graph. Begin with open.go. Four packages
 // below internal do the rest:
@@ -100,15 +101,24 @@
 //
 // # Logs
 //
-// A log has one JSON object per line, or is an array of objects. If its lines name no process, tid
-// does if they also have start, and otherwise the file's name. A field that a line omits keeps its
-// previous value, except for error, result, and a message's sender and receiver.
+// A log has one JSON object per line, or is an array of objects. The process of a line is in a field such as node.
+// Otherwise it is tid if the lines also have start, or the name of the file. These rules keep nodes apart:
+//
+//   - A field with one value loses to one with several, and then to the prefix that a tool such as docker compose,
+//     kubectl, journalctl, pdsh or grep has put before the object. But a field such as node does not lose to
+//     peer or id, nor to any field if messages have its value as an end.
+//   - A field such as pid or thread loses to a host's name or a prefix if several nodes share one of its values.
+//
+// A line changes the values of its own process, or those of the whole system if the reader chooses no processes. A
+// warning names that choice if a field has an entry for each process, and the lines agree on the entries of others.
+// A field that a line omits keeps its previous value, except for error, result, and a message's sender and receiver.
 //
 // A message is an object with a sender and a receiver, or a line with fields such as from, to or
 // to_node_id. Other fields, such as snd and rcv, are guessed from values that name processes, unless a
 // field such as to exists. Both ends may be in the same field, such as peer. Each receive is paired with
 // the oldest send whose ends and common fields match. A line with src and dest but no node is a message
-// that arrives at once.
+// that arrives at once. The receiver may be a list, the sender itself, or one of *, all and broadcast. If the log has
+// receipts of messages to all, those go only to the processes that ever send or receive one.
 //
 // Logs of several nodes are merged into one run. A single log whose timestamps jump backwards, as after
 // cat, is sorted the same way, with a warning:

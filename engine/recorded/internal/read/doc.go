@@ -1,5 +1,5 @@
-// Package read turns the files of TLC, Apalache, Quint and programs into runs and state graphs. A reader never drops a
-// part of a file without a warning.
+// Package read turns the files of TLC, Apalache, Quint and programs into runs and state graphs. A reader enters the
+// lines that it uses into a [ledger], which names all others in warnings.
 //
 // [Files] is the entry point. It recognizes each file by its content, works out the ID, and hands over an [Input]: each
 // [Run] with its verdict, the state graphs, and the [Specs] beside them. [FirstRun] reads a single file. [Known],

@@ -75,7 +75,7 @@ func (l linkRecord) states(t *testing.T, site *web.Site) (was, now map[string]st
 				both++
 			}
 		}
-		if both*2 < len(before) {
+		if both*2 < len(before) && l.correction() != nodesStayApart {
 			t.Errorf("%s: only %d of %d cells are still there", l.Link, both, len(before))
 		}
 	}

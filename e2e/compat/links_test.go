@@ -71,7 +71,7 @@ func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 		if key == "tab" && opensMovedContent(page, was) {
 			continue
 		}
-		if key == "step" && l.isReread() && strings.Contains(l.Link, "&d=") {
+		if key == "step" && l.correction() != "" && strings.Contains(l.Link, "&d=") {
 			continue // the same state has another number: with another digest, the page would have a notice
 		}
 		if !strings.Contains(view, " data-"+key+`="`+was+`"`) {
@@ -87,15 +87,19 @@ func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 
 var uploadOfLink = regexp.MustCompile(`^/s/file-([0-9a-f]+)`)
 
-// isReread reports whether the link is into a file that its release has misread.
-func (l linkRecord) isReread() bool {
-	m := uploadOfLink.FindStringSubmatch(l.Link)
-	return m != nil && rereadUploads[m[1]] != ""
+// correction says how a release has misread the file of the link, or returns "".
+func (l linkRecord) correction() string {
+	if m := uploadOfLink.FindStringSubmatch(l.Link); m != nil {
+		return rereadUploads[m[1]]
+	}
+	return ""
 }
+
+const rereadNotice = "The reading of this file has changed"
 
 // admitsRereading reports whether a page shows a file that was misread, with a notice about that.
 func (l linkRecord) admitsRereading(page string) bool {
-	return l.isReread() && viewTag.MatchString(page) && strings.Contains(page, "The reading of this file has changed")
+	return l.correction() != "" && viewTag.MatchString(page) && strings.Contains(page, rereadNotice)
 }
 
 // movedContent has, for a tab of 0.10, the markup of what links opened it for and another tab now holds.

@@ -105,7 +105,7 @@ func TestNotePlacesInFiles(t *testing.T) {
 			}
 			s := openStoredFile(t, db, was.Scenario)
 			page, _ := fetchNote(t, site, s, notes.Note{At: was.At, Places: was.Places})
-			if missing := was.missingPlaces(was.drawing(t, s), page); missing != nil && !changeNotice.MatchString(page) {
+			if missing := was.missingPlaces(was.drawing(t, s), page); missing != nil && !strings.Contains(page, rereadNotice) {
 				t.Errorf("%s?%s: a note no longer finds %+v, and its page has no notice", s.ID, was.At, missing)
 			}
 		}

@@ -115,7 +115,18 @@ var rereadUploads = map[string]string{
 	"beddf9e9300e75c63026": "the times of logs are compared in one unit",
 	"e6f1c5e06c8def586a81": "the times of logs are compared in one unit",
 	"931cba1115ce2975f440": "a graph has no step that TLC refused",
+	"2bf3c45450f61840e0ad": "a log without processes has one state for all lines",
+	"a9b0a3d20ac85fcf75a7": "a log has broadcasts and messages to oneself",
+	"5649eba9a2667c8d1d70": "a log has broadcasts and messages to oneself",
+	"dfe15683c7907b62043f": nodesStayApart,
+	"ec8cd2c15e5f9e9a2612": nodesStayApart,
+	"c7614041d4a43fba6f48": nodesStayApart,
+	"77a2b150d59beafac761": nodesStayApart,
+	"7e3b6bccee6cbbb37258": nodesStayApart,
 }
+
+// nodesStayApart is a correction after which no cell of a file has its old key.
+const nodesStayApart = "the nodes of a log stay apart"
 
 // checkLinkOnOtherServer checks that a server that gets the files as a new upload shows their old link too.
 func (s storeRecord) checkLinkOnOtherServer(t *testing.T, files []recorded.File) {

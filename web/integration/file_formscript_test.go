@@ -49,7 +49,7 @@ func TestScriptOfAFormGetsJSON(t *testing.T) {
 		},
 		{
 			name:    "too large a log",
-			request: logsGiven(t, logsPage, skew, map[string]string{"file om1.log": strings.Repeat(snapshotLine, 10_000)}),
+			request: logsGiven(t, logsPage, skew, map[string]string{"file om1.log": strings.Repeat(snapshotLine, 65<<20/len(snapshotLine))}),
 			want:    answer{Status: http.StatusRequestEntityTooLarge, HasError: true},
 		},
 	} {

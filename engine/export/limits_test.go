@@ -143,7 +143,7 @@ func TestSavedPageOfWideLogDrawsExcerpts(t *testing.T) {
 		cells     int
 	}{
 		{name: "processes", log: fleetLog(300, 400), drawn: "processes 289 to 300 of 300 are drawn", cells: 300},
-		{name: "without lanes", log: fleetLog(300, 400), setup: "lanes=none", drawn: "processes 289 to 300 of 300 are drawn", cells: 1},
+		{name: "without lanes", log: logOf(200, keys), setup: "lanes=none", drawn: "1 of 200 fields are drawn", cells: 200},
 		{name: "without processes", log: logOf(400, anonymous), drawn: "1 of 400 fields are drawn", cells: 400},
 		{name: "fields", log: logOf(200, keys), drawn: "1 of 200 fields are drawn", cells: 600},
 	} {

@@ -64,9 +64,6 @@ func varsOfExcerpt(j *trace.Journal, e excerpt, state int) []trace.Var {
 func (d *drawing) describeDrawnPart() string {
 	var parts []string
 	end, total := min(d.first+maxNodes, len(d.Names)), len(d.Names)
-	if d.excerpt != nil && total == 0 { // the processes are the keys of shared variables
-		end, total = d.excerpt.end, len(d.Trace.Journal.Processes)
-	}
 	if total > maxNodes {
 		parts = append(parts, fmt.Sprintf("processes %d to %d of %d", d.first+1, end, total))
 	}

@@ -70,6 +70,11 @@ func TestWholeStateOfNumberedThreads(t *testing.T) {
 	}
 }
 
+func TestWholeStateInWhichAStepWakesAnother(t *testing.T) {
+	log := strings.Replace(lockLog, `{"t1": "idle", "t2": "waits"}`, `{"t1": "idle", "t2": "woken"}`, 1)
+	checkWarnings(t, openText(t, log), "--process none")
+}
+
 func TestViewsOfOtherNodesAreNoWholeState(t *testing.T) {
 	checkWarnings(t, openText(t, `{"node": "a", "event": "x", "match": {"a": 1, "b": 0}}
 {"node": "b", "event": "x", "match": {"a": 0, "b": 0}}

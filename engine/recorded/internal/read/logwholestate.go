@@ -37,8 +37,8 @@ func (t *Run) suggestWholeStates() {
 		}
 	}
 	for _, path := range s.paths {
-		// A step may change the value of another process too, but a node's own view of others lags much more often.
-		if table := s.tables[path]; table.echoes > 0 && 4*table.conflicts <= table.echoes {
+		// A step may change the value of another process too, but a node's own view of others lags more often.
+		if table := s.tables[path]; table.echoes > table.conflicts {
 			t.warn("The field " + path + " seems to have the values of all processes. With no processes (--process none), " +
 				"each line is read as the whole system's state, and no step shows the changes of another.")
 			t.MayHaveWholeStates = true

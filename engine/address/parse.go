@@ -135,7 +135,13 @@ func (a *Address) applyChoices(part string, base engine.Setup, choices string) (
 	}
 	var pairs []engine.Assignment
 	for i := 0; i < len(words); i += 2 {
-		pairs = append(pairs, engine.Assignment{Key: words[i], Choice: words[i+1]})
+		pair := engine.Assignment{Key: words[i], Choice: words[i+1]}
+		if a.Scenario.Reread {
+			if _, err := base.With(pair); err != nil {
+				continue // the earlier reading of the file had other variables
+			}
+		}
+		pairs = append(pairs, pair)
 	}
 	setup, err := base.With(pairs...)
 	if err != nil {

@@ -74,7 +74,7 @@ func TestMisreadFileIsReadAnewUnderItsStoredID(t *testing.T) {
 				t.Errorf("the stored steps are %s, want %s", got, want)
 			}
 			digest := replayed(stored).View(0).Digest()
-			for query, warns := range map[string]bool{"k=0": true, "m=1&d=0000&k=0": true, "m=1&d=" + digest + "&k=0": false} {
+			for query, warns := range map[string]bool{"k=0": true, "v=hide3-hostname.on&k=0": true, "m=1&d=0000&k=0": true, "m=1&d=" + digest + "&k=0": false} {
 				if got := linkNotices(t, stored, query); strings.Contains(strings.Join(got, " "), "reading of this file") != warns {
 					t.Errorf("the old link with %s gets %q, want a notice: %t", query, got, warns)
 				}

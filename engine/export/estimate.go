@@ -53,27 +53,3 @@ func (o *output) expectRepeats(t engine.Trace, last int, size func(n int) int) {
 		o.expect(total)
 	}
 }
-
-// A clockBound is a lower bound on the bytes of the vector clocks that a ShiViz log has yet to write. Each step has
-// a line with the clock of its host, and a clock never gets shorter.
-type clockBound struct {
-	stepsLeft map[string]int // by host
-	size      map[string]int // of each host's latest clock
-	total     int
-}
-
-func newClockBound(t engine.Trace, hosts hostNames) *clockBound {
-	f := &clockBound{stepsLeft: map[string]int{}, size: map[string]int{}}
-	for n := 1; n <= t.Len(); n++ {
-		f.stepsLeft[hosts.of(t.Event(n).Component)]++
-	}
-	return f
-}
-
-// takeStep records that a host has taken a step, after which its clock has the given size.
-func (f *clockBound) takeStep(host string, size int) {
-	f.total -= f.stepsLeft[host] * f.size[host]
-	f.stepsLeft[host]--
-	f.size[host] = size
-	f.total += f.stepsLeft[host] * size
-}

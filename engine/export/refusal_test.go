@@ -105,3 +105,16 @@ func TestPeriodicLargeStepsCauseNoRefusal(t *testing.T) {
 		t.Errorf("it is refused at its own size: %v", err)
 	}
 }
+
+func TestShiVizIsRefusedBeforeItsFirstEvent(t *testing.T) {
+	a := openedRun(t, relayLog(20, 400))
+	shiviz, _ := export.Find("shiviz")
+	size := len(write(t, shiviz, export.Source{At: a}).Content)
+	var content strings.Builder
+	if _, err := shiviz.Write(t.Context(), &content, export.Source{At: a, MaxBytes: size - 1}); !errors.Is(err, export.ErrTooLarge) {
+		t.Errorf("the error is %v, want ErrTooLarge", err)
+	}
+	if lines := strings.Count(content.String(), "\n"); lines > 2 {
+		t.Errorf("%d lines are written, want at most the two of the header", lines)
+	}
+}

@@ -36,64 +36,94 @@ func writeShiViz(r *replayedRun) {
 	}
 }
 
-// writeExecution writes the events of one run. The format has no comments, so the last event
-// carries the status.
+// writeExecution writes the events of one run, or nothing if they exceed the limit. The format has no comments, so the
+// last event carries the status.
 func writeExecution(out *output, r *analysis.Run, statusLines []string) {
-	s := r.Setup.Scenario()
 	t := r.Trace
 	status := " [" + sentences.Escape(strings.Join(statusLines, "] [")) + "]"
 	if t.Len() == 0 {
 		out.print(`start {"start":1} step 0 the start` + status + "\n")
 	}
 	out.expectRepeats(t, t.Len(), func(n int) int { return len(t.Words(n).Sentence) })
-	hosts := newHostNames(s, t)
-	clocksLeft := newClockBound(t, hosts)
-	c := hostClocks{}
+	graph := linkEvents(out, r)
+	var keys []string
+	for _, host := range graph.sortedHosts() {
+		keys = append(keys, marshal(host))
+	}
+	size := graph.measureClocks(out, keys)
+	for i := range out.steps(0, len(graph.events)-1) {
+		e := &graph.events[i]
+		if e.isOwn {
+			e.says = describeStep(t, e.step) + e.says
+		}
+		if i == len(graph.events)-1 {
+			e.says += status
+		}
+		e.says = fmt.Sprintf(" step %d %s\n", e.step, sentences.Escape(e.says))
+		size += len(e.host) + len(" ") + len(e.says)
+		out.expect(size)
+	}
+	var line []byte
+	for e, clock := range graph.clocks() {
+		if out.hasStopped() {
+			return
+		}
+		line = append(line[:0], e.host+" "...)
+		line = clock.appendJSON(line, keys)
+		out.print(string(line) + e.says)
+	}
+}
+
+// describeStep returns the sentence of step n, with its remarks.
+func describeStep(t engine.Trace, n int) string {
+	says := t.Words(n).Sentence
+	if remarks := stepRemarks(t, n); remarks != nil {
+		says += " (" + strings.Join(remarks, "; ") + ")"
+	}
+	return says
+}
+
+// linkEvents returns the events of a run. If the output stops, it returns only the first of them.
+func linkEvents(out *output, r *analysis.Run) *eventGraph {
+	s := r.Setup.Scenario()
+	t := r.Trace
+	l := eventLinker{newEventGraph(), s, t, newHostNames(s, t)}
 	needs := make([][]int, t.Len()+1)
-	sent := sendingClocks{}
+	sent := sendingEvents{}
 	if s.Origin != engine.OriginLog && !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return len(s.Effects.Transits) > 0 }) {
 		// Only without a network: with one, a step that loses a message would seem to depend on its sender.
 		needs = findDependencies(out, t)
 	}
-	after := make([]vectorClock, t.Len()+1) // for each step, the clock of its component after it
-	happened := []int{0}                    // maps the step numbers of an opened log to those of this run
+	lastEvents := make([]int, t.Len()+1) // for each step, the latest event of its component after it
+	happened := []int{0}                 // maps the step numbers of an opened log to those of this run
 	for n := range out.steps(1, t.Len()) {
-		at := hosts.of(t.Event(n).Component)
+		at := l.hosts.of(t.Event(n).Component)
+		needed := needs[n]
 		var ownClock bool
 		if s.Causes != nil && t.Steps[n].Happened() {
 			var causes []int
 			causes, ownClock = s.Causes(len(happened))
 			for _, cause := range causes {
-				needs[n] = append(needs[n], happened[cause])
+				needed = append(needed, happened[cause])
 			}
 			happened = append(happened, n)
 		}
-		for _, needed := range needs[n] {
-			c.mergeClock(at, after[needed])
+		for _, step := range needed {
+			if step > 0 { // the start has no event
+				l.link(lastEvents[step], at)
+			}
 		}
 		paired := sent
 		if ownClock { // the log's own clock is certain, while matching a receive to its send is a guess
-			paired = sendingClocks{}
+			paired = sendingEvents{}
 		}
-		lines := c.eventsOfStep(s, hosts, t, n, paired)
+		l.addStep(n, paired)
 		if ownClock {
 			maps.Copy(sent, paired)
 		}
-		if n == t.Len() {
-			lines[len(lines)-1].says += status
-		}
-		after[n] = c[at]
-		clockSize := 0
-		for _, l := range lines {
-			clock := l.clock.String()
-			out.print(fmt.Sprintf("%s %s step %d %s\n", l.host, clock, n, sentences.Escape(l.says)))
-			if l.host == at {
-				clockSize = len(clock)
-			}
-		}
-		clocksLeft.takeStep(at, clockSize)
-		out.expect(clocksLeft.total)
+		lastEvents[n] = l.latest(at)
 	}
+	return l.eventGraph
 }
 
 // hostNames maps each component of a run to its title as one word, which ShiViz needs.
@@ -118,100 +148,81 @@ func newHostNames(s *engine.Scenario, t engine.Trace) hostNames {
 // of returns the host of a component. The unknown end of a message, such as "anyone", stays as it is.
 func (h hostNames) of(component string) string { return cmp.Or(h[component], component) }
 
-// hostClocks holds the vector clock of each host.
-type hostClocks map[string]vectorClock
-
-// shivizEvent is a line of the log.
-type shivizEvent struct {
-	host  string
-	clock vectorClock
-	says  string
+// An eventLinker turns the steps of a run into events.
+type eventLinker struct {
+	*eventGraph
+	scenario *engine.Scenario
+	trace    engine.Trace
+	hosts    hostNames
 }
 
-// tick advances the clock of a host, and returns the event at that time.
-func (c hostClocks) tick(host, says string) shivizEvent {
-	c[host] = c[host].advance(host)
-	return shivizEvent{host, c[host], says}
-}
-
-// mergeClock merges the clock of a sender into that of a host.
-func (c hostClocks) mergeClock(host string, sent vectorClock) {
-	c[host] = c[host].merge(sent)
-}
-
-// sendingClocks holds the clock of each sender at the step in which it sent.
-type sendingClocks map[sending]vectorClock
+// sendingEvents holds the event of each sender at the step in which it sent.
+type sendingEvents map[sending]int
 
 type sending struct {
 	step int
 	host string
 }
 
-// eventsOfStep returns the ShiViz lines of step n. The event's own line sends the event's messages, and receives
-// the messages that arrive before it sends any. Every other send or receive gets a line of its own.
-func (c hostClocks) eventsOfStep(s *engine.Scenario, hosts hostNames, t engine.Trace, n int, sent sendingClocks) []shivizEvent {
-	at := hosts.of(t.Event(n).Component)
-	passages := t.Passages(n)
-	lines, clauses := c.followTransits(s, hosts, at, passages, sent)
+// addStep adds the events of step n. The step's own event sends the step's messages, and receives the messages that
+// arrive before it sends any. Every other send or receive gets an event of its own.
+func (l *eventLinker) addStep(n int, sent sendingEvents) {
+	at := l.hosts.of(l.trace.Event(n).Component)
+	passages := l.trace.Passages(n)
+	clauses := l.followTransits(n, at, passages, sent)
 	told := false
 	tell := func() {
 		if !told {
-			says := t.Words(n).Sentence
-			if said := stepRemarks(t, n); said != nil {
-				says += " (" + strings.Join(said, "; ") + ")"
-			}
-			event := c.tick(at, strings.Join(append([]string{says}, clauses...), "; "))
-			lines = append(lines, event)
+			own := l.add(shivizEvent{host: at, step: n, says: clauses, isOwn: true})
 			told = true
-			if len(clauses) > 0 {
-				sent[sending{n, at}] = event.clock
+			if clauses != "" {
+				sent[sending{n, at}] = own
 			}
 		}
 	}
 	for _, m := range joinDeliveredMessages(passages) {
-		from, to := hosts.of(m.From), hosts.of(m.To)
+		from, to := l.hosts.of(m.From), l.hosts.of(m.To)
 		if from == at {
 			tell()
 		} else {
-			lines = append(lines, c.tick(from, "sends "+m.Text+" to "+to))
+			l.add(shivizEvent{host: from, step: n, says: "sends " + m.Text + " to " + to})
 		}
-		c.mergeClock(to, c[from])
+		l.link(l.latest(from), to)
 		if to != at || told {
-			lines = append(lines, c.tick(to, "gets "+m.Text+" from "+from))
+			l.add(shivizEvent{host: to, step: n, says: "gets " + m.Text + " from " + from})
 		}
 	}
 	tell()
-	return lines
 }
 
-// followTransits follows the messages of a step that spend time in a network. It returns the lines
-// of other hosts, and what the line of the acting host has to say of them.
-func (c hostClocks) followTransits(
-	s *engine.Scenario, hosts hostNames, at string, passages []engine.Passage, sent sendingClocks,
-) (lines []shivizEvent, clauses []string) {
+// followTransits follows the messages of step n that spend time in a network. It adds the events of other hosts, and
+// returns what the event of the acting host has to say of them.
+func (l *eventLinker) followTransits(n int, at string, passages []engine.Passage, sent sendingEvents) string {
+	var clauses strings.Builder
 	for _, p := range passages {
 		if p.Phase == engine.Delivered {
 			continue
 		}
-		from, to := hosts.of(p.Named().From), hosts.of(p.Named().To)
+		from, to := l.hosts.of(p.Named().From), l.hosts.of(p.Named().To)
 		switch {
 		case p.Phase == engine.Received:
-			c.mergeClock(to, sent[sending{p.Start, from}])
+			if send, isKnown := sent[sending{p.Start, from}]; isKnown {
+				l.link(send, to)
+			}
 			if says := "gets " + p.Text + " from " + from; to == at || p.To == "" {
-				clauses = append(clauses, says)
+				clauses.WriteString("; " + says)
 			} else {
-				lines = append(lines, c.tick(to, says))
+				l.add(shivizEvent{host: to, step: n, says: says})
 			}
 		case p.Phase != engine.Sent:
-			clauses = append(clauses, s.PassageLine(p))
+			clauses.WriteString("; " + l.scenario.PassageLine(p))
 		case from == at || p.From == "":
-			clauses = append(clauses, "sends "+p.Text+" to "+to)
+			clauses.WriteString("; sends " + p.Text + " to " + to)
 		default:
-			lines = append(lines, c.tick(from, "sends "+p.Text+" to "+to))
-			sent[sending{p.Step, from}] = lines[len(lines)-1].clock
+			sent[sending{p.Step, from}] = l.add(shivizEvent{host: from, step: n, says: "sends " + p.Text + " to " + to})
 		}
 	}
-	return lines, clauses
+	return clauses.String()
 }
 
 // joinDeliveredMessages returns the messages that arrive in the step that sends them. It joins consecutive messages

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/a-h/templ"
 
@@ -59,7 +60,12 @@ type frame struct {
 type frameDrawer struct {
 	told      commentary.Commentary
 	trace     engine.Trace
+	diagrams  *diagram.Sequence
 	annotator *diagram.Annotator
+}
+
+func newFrameDrawer(told commentary.Commentary, t engine.Trace) frameDrawer {
+	return frameDrawer{told, t, diagram.NewSequence(told.Result.At.Scenario, t, renderString), diagram.NewAnnotator(told.Result)}
 }
 
 // commentaryAt returns the run's commentary at a step.
@@ -71,7 +77,7 @@ func (fr frameDrawer) commentaryAt(step int) commentary.Commentary {
 // drawFrame returns the frame of a step. It outlines the places that a note points at.
 func (fr frameDrawer) drawFrame(id string, step int, pointedAt ...notes.Place) frame {
 	at := fr.told.Result.At
-	drawn := diagram.New(at.Scenario, fr.trace, step, max(0, step-1))
+	drawn := fr.diagrams.At(step)
 	fr.annotator.Annotate(drawn, step)
 	o := diagram.Options{ID: id, Label: strings.TrimSuffix("the system: "+at.Setup.Words(), ": ")}
 	if len(pointedAt) > 0 {
@@ -102,7 +108,7 @@ func (f frame) renderBanner(name string) string {
 
 // markupPieces cuts markup so that the parts can be shared.
 func markupPieces(markup string) []string {
-	var all []string
+	all := make([]string, 0, len(markup)/64) // a piece has about a hundred bytes
 	start := 0
 	for i := range len(markup) - 1 {
 		if markup[i] == '<' && beginsPiece(markup[i:]) {
@@ -113,14 +119,18 @@ func markupPieces(markup string) []string {
 	return append(all, markup[start:])
 }
 
-// beginsPiece reports whether markup begins with one of [pieceStarts]. The first letter of a tag rules out most.
-func beginsPiece(markup string) bool {
+// pieceStartsByLetter has the [pieceStarts] by the byte after their "<", which rules out most of them.
+var pieceStartsByLetter = sync.OnceValue(func() *[256][]string {
+	var tags [256][]string
 	for _, tag := range pieceStarts {
-		if tag[1] == markup[1] && strings.HasPrefix(markup, tag) {
-			return true
-		}
+		tags[tag[1]] = append(tags[tag[1]], tag)
 	}
-	return false
+	return &tags
+})
+
+// beginsPiece reports whether markup begins with one of [pieceStarts].
+func beginsPiece(markup string) bool {
+	return slices.ContainsFunc(pieceStartsByLetter()[markup[1]], func(tag string) bool { return strings.HasPrefix(markup, tag) })
 }
 
 func renderString(c templ.Component) string {

@@ -10,7 +10,6 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/render/commentary"
-	"interleave/engine/render/diagram"
 	"interleave/engine/sentences"
 	"interleave/engine/teach/notes"
 )
@@ -56,7 +55,7 @@ func WriteNotes(ctx context.Context, format string, draft notes.Draft, source So
 	file := File{Name: s.ID + "-notes" + all[i].Ext}
 	switch format {
 	case "html":
-		w.out.print(w.formatHTML())
+		w.writeHTML()
 	case "markdown":
 		w.out.print(w.formatWiki(markdownMarkup(), markdownNoteMarkup()))
 	case "jira":
@@ -143,7 +142,7 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 			if result.Extended == nil {
 				tell = commentary.NewPlain
 			}
-			frames = frameDrawer{tell(result), result.Run().Trace, diagram.NewAnnotator(result)}
+			frames = newFrameDrawer(tell(result), result.Run().Trace)
 		}
 		where := strings.TrimSuffix(fmt.Sprintf("Step %d, %s", at.Step, describeVersion(stop)), ", ")
 		if revision, state := at.Stale(frames.trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {

@@ -21,7 +21,7 @@ type notesPage struct {
 	legend   templ.Component
 }
 
-func (w walkthrough) formatHTML() string {
+func (w walkthrough) writeHTML() {
 	s := w.source.At.Scenario
 	p := notesPage{shell: newShell(s, w.title(), "notes.js"), identity: w.identity, link: w.link}
 	p.patch = w.source.judgePatch()
@@ -43,7 +43,7 @@ func (w walkthrough) formatHTML() string {
 	if s.FromFile() {
 		p.legend = diagram.TreeLegend(false)
 	}
-	return renderPage(notesDocument(p))
+	p.print(w.out, notesDocument(p))
 }
 
 // drawStepsBeforeNote draws the steps that lead to a note, beginning at from. The note's own step is left out. It

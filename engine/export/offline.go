@@ -43,9 +43,15 @@ const (
 )
 
 func writeHTML(r *replayedRun) {
+	if r.at.Scenario.FromFile() {
+		r.expectPlainPage()
+	}
+	if r.out.hasStopped() {
+		return
+	}
 	p := newOfflinePageData(r)
 	if !r.out.hasStopped() {
-		r.out.print(renderPage(offlinePage(p)))
+		p.print(r.out, offlinePage(p))
 	}
 }
 

@@ -3,7 +3,6 @@ package export
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"github.com/a-h/templ"
 
@@ -84,8 +83,8 @@ func newStoryLane(t *textTable, result *analysis.Result, o laneOptions) lane {
 		setup:    f.Setup,
 		isOwn:    told.IsOwn,
 	}
-	frames := frameDrawer{told, f.Trace, diagram.NewAnnotator(result)}
-	l.encodeSteps(t, result, f.Trace, o, func(n int) laneStep {
+	frames := newFrameDrawer(told, f.Trace)
+	draw := func(n int) laneStep {
 		told.Step = n
 		drawn := frames.drawFrame(o.diagramID(), n)
 		drawn.evidence = findingsLink()
@@ -105,7 +104,8 @@ func newStoryLane(t *textTable, result *analysis.Result, o laneOptions) lane {
 			Story:    story,
 			signs:    drawn.signs,
 		}
-	})
+	}
+	l.encodeSteps(newStepEncoder(t, result, f.Trace, o, draw), o)
 	for n := 1; n <= l.Last; n++ {
 		says := stepSentence(f.Trace, n)
 		if !f.Trace.Steps[n].Happened() { // the model may do something else instead
@@ -119,14 +119,23 @@ func newStoryLane(t *textTable, result *analysis.Result, o laneOptions) lane {
 // newPlainLane returns a run without a story or a tail, such as that of an opened file.
 func newPlainLane(t *textTable, result *analysis.Result, o laneOptions) lane {
 	r := result.Run()
-	s := result.At.Scenario
 	told := commentary.NewPlain(result)
 	l := lane{Setup: r.Setup.Words(), Last: r.Trace.Len(), Timeline: told.Timeline}
-	frames := frameDrawer{told, r.Trace, diagram.NewAnnotator(result)}
-	if s.Excerpts != nil {
-		frames.trace.Machine = s.Excerpts(r.Setup)
+	l.encodeSteps(newPlainEncoder(t, told, o), o)
+	if result.At.Scenario.FromFile() {
+		l.Legend = diagram.TreeLegend(false)
 	}
-	l.encodeSteps(t, result, r.Trace, o, func(n int) laneStep {
+	return l
+}
+
+func newPlainEncoder(t *textTable, told commentary.Commentary, o laneOptions) *stepEncoder {
+	r := told.Result.Run()
+	trace := r.Trace
+	if excerpts := told.Result.At.Scenario.Excerpts; excerpts != nil {
+		trace.Machine = excerpts(r.Setup)
+	}
+	frames := newFrameDrawer(told, trace)
+	return newStepEncoder(t, told.Result, r.Trace, o, func(n int) laneStep {
 		drawn := frames.drawFrame(o.diagramID(), n)
 		return laneStep{
 			Headline: drawn.renderBanner(o.bannerName()),
@@ -135,56 +144,26 @@ func newPlainLane(t *textTable, result *analysis.Result, o laneOptions) lane {
 			signs:    drawn.signs,
 		}
 	})
-	if s.FromFile() {
-		l.Legend = diagram.TreeLegend(false)
-	}
-	return l
 }
 
-// encodeSteps adds each step to the script's data, and keeps the shown one. A model's view has the same
-// cells at every step.
-func (l *lane) encodeSteps(t *textTable, result *analysis.Result, trace engine.Trace, o laneOptions, draw func(step int) laneStep) {
-	var run encodedRun
-	cells := cellEncoder{texts: t}
-	viewAt := func(n int) engine.View {
-		if n > 0 && result.At.Scenario.Excerpts != nil {
-			return trace.ChangedView(n)
-		}
-		return trace.View(n)
-	}
-	stepLink := o.stepLinks(result)
+// encodeSteps adds each step to the script's data, and keeps the shown one.
+func (l *lane) encodeSteps(e *stepEncoder, o laneOptions) {
+	var steps []encodedStep
 	shown := min(o.shown, l.Last)
 	signs := diagram.BandSigns(l.Timeline.Band(l.Last))
-	spliceHeadline := t.newSplicer(markupPieces)
-	spliceDiagram := t.newSplicer(markupPieces)
-	spliceStory := t.newSplicer(markupPieces)
-	spliceQuery := t.newSplicer(func(query string) []string { return strings.SplitAfter(query, "&") })
-	for n := range t.out.steps(0, l.Last) {
-		drawn := draw(n)
+	for n := range e.texts.out.steps(0, l.Last) {
+		step, drawn := e.encode(n)
+		steps = append(steps, step)
 		signs |= drawn.signs
 		if n == shown {
 			l.Shown = drawn
 		}
-		step := encodedStep{
-			Headline: spliceHeadline(drawn.Headline),
-			Diagram:  spliceDiagram(drawn.Diagram),
-			Story:    spliceStory(drawn.Story),
-			Wrong:    t.internAll(drawn.Wrong),
-			Log:      t.internAll(messageAndLogLines(result.At.Scenario, trace, n)),
-		}
-		view := viewAt(n)
-		step.Query = spliceQuery(stepLink(n, view).Query())
-		if n == 0 {
-			run.Start = cells.start(view)
-		} else {
-			step.Cells = cells.update(view)
-		}
-		run.Steps = append(run.Steps, step)
 	}
-	l.Number = len(t.data.Runs)
+	data := e.texts.data
+	l.Number = len(data.Runs)
 	l.Legend = signs.Legend()
-	l.Values = valueTables(trace.View(max(0, shown)))
-	t.data.Runs = append(t.data.Runs, run)
+	l.Values = valueTables(e.trace.View(max(0, shown)))
+	data.Runs = append(data.Runs, encodedRun{Start: e.start, Steps: steps})
 }
 
 // stepSentence returns step n as a sentence, with the reason if its event did not happen.

@@ -68,9 +68,9 @@ func (t *textTable) intern(w shownText) int {
 }
 
 func (t *textTable) internAll(lines []string) []int {
-	var all []int
-	for _, l := range lines {
-		all = append(all, t.intern(shownText{Text: l}))
+	all := make([]int, len(lines))
+	for i, l := range lines {
+		all[i] = t.intern(shownText{Text: l})
 	}
 	return all
 }

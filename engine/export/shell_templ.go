@@ -34,8 +34,8 @@ func (s shell) render(class string, attributes templ.Attributes, inBar, content 
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		markup := renderString(content) + s.dataElement()
-		s.style = withoutUnusedNumbers(s.style, markup)
+		markup := renderString(content)
+		s.style = withoutUnusedNumbers(s.style, append([]string{markup}, s.data.Texts...))
 		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<!doctype html>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
@@ -188,7 +188,7 @@ func (s shell) render(class string, attributes templ.Attributes, inBar, content 
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templ.Raw(markup).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = templ.Raw(markup+dataStart+"</script>").Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

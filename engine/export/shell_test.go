@@ -9,12 +9,8 @@ import (
 
 func TestDataKeepsItsTexts(t *testing.T) {
 	texts := []string{`a \u003e b`, `\>`, "</script><!--", "<SCRIPT></Script ", `\u003cb`, "✕ 😀 &"}
-	data, isClosed := strings.CutSuffix(shell{data: scriptData{Texts: texts}}.dataElement(), "</script>")
-	_, data, _ = strings.Cut(data, ">")
+	data := strings.Join(scriptData{Texts: texts}.encode(), "")
 	var got scriptData
-	if !isClosed {
-		t.Errorf("the data element has the content %s, want it to end with </script>", data)
-	}
 	if strings.Contains(data, "<") {
 		t.Errorf("the data is %s, want every < escaped", data)
 	}
@@ -28,7 +24,7 @@ func TestDataKeepsItsTexts(t *testing.T) {
 
 func TestUnusedNumberRulesGo(t *testing.T) {
 	const shown, later, unused = `[data-width="7"]{--width:7}`, `[data-count="2"]{--count:2}`, `[data-width="2"]{--width:2}`
-	markup := `<div data-width="7">` + shell{data: scriptData{Texts: []string{`<li data-count="2">`}}}.dataElement()
+	markup := []string{`<div data-width="7">`, `<li data-cell="2" data-count="2">`}
 	if got := withoutUnusedNumbers("a{top:0}"+shown+unused+later, markup); got != "a{top:0}"+shown+later {
 		t.Errorf("the style is %s, want %s", got, "a{top:0}"+shown+later)
 	}

@@ -169,8 +169,10 @@ func (r *renderer) marksDifference() bool {
 		return false
 	}
 	for _, n := range r.cards() {
-		if slices.ContainsFunc(r.shownPlaces(n), shownPlace.marksDifference) {
-			return true
+		for _, p := range r.placesToShow(n) {
+			if r.newCardPlace(n, p).marksDifference() {
+				return true
+			}
 		}
 	}
 	t := r.newShownTable()

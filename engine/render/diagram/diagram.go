@@ -27,6 +27,7 @@ type Diagram struct {
 	subject  spot // see findSubject
 	trip     trip
 	verdicts []engine.Verdict // of the step
+	sequence *Sequence        // that has made the diagram of an opened file, or nil
 
 	replicas      []string              // the keys of the nodes that are rows
 	comparison    func() *replicas.Step // compares the replicas; lazy, since it needs all earlier steps
@@ -112,10 +113,18 @@ type Options struct {
 // New returns the diagram for a step of a run. It highlights what has changed since the earlier step since.
 // Pass a trace from [interleave/engine/analysis], so that the flagged failure matches the verdict.
 func New(s *engine.Scenario, t engine.Trace, step, since int) *Diagram {
-	st := &Diagram{Scene: flaggedSceneAt(t, step), scenario: s, verdicts: t.Steps[step].Verdicts}
-	st.before = st.Scene
+	var before scene.Scene
 	if since != step {
-		st.before = sceneAt(t, since)
+		before = sceneAt(t, since)
+	}
+	return newSince(s, t, step, since, before)
+}
+
+// newSince is like [New], given the scene of the step since. It ignores that scene if since equals step.
+func newSince(s *engine.Scenario, t engine.Trace, step, since int, before scene.Scene) *Diagram {
+	st := &Diagram{Scene: flaggedSceneAt(t, step), before: before, scenario: s, verdicts: t.Steps[step].Verdicts}
+	if since == step {
+		st.before = st.Scene
 	}
 	st.initial = st.before
 	if since > 0 && !hasTrees(st.Scene) {

@@ -37,7 +37,7 @@ func (r *renderer) diagram() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		t, l := r.newShownTable(), newCardGrid(r.cards())
+		t, l := r.newShownTable(), r.grid()
 		hasWires := t == nil && !r.Compact && len(r.Scene.Nodes) > 1
 		{
 			templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer
@@ -852,14 +852,14 @@ func (r *renderer) node(n scene.Node) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		for _, p := range r.shownPlaces(n) {
+		for _, p := range r.placesToShow(n) {
 			if p.Tree != nil {
-				templ_7745c5c3_Err = r.treePlace(p.Place).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = r.reusedTreePlace(n, p).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 			} else {
-				templ_7745c5c3_Err = r.place(p).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = r.place(r.newCardPlace(n, p)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

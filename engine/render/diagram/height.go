@@ -35,7 +35,7 @@ const slotsInLine = 8
 
 // height returns the least height of the diagram without its fold. t may be nil.
 func (r *renderer) height(t *shownTable) textwidth.Em {
-	l := newCardGrid(r.cards())
+	l := r.grid()
 	sum := stripHeight * textwidth.Em(len(l.strip))
 	card := cardHeight
 	if r.layout.is(narratedLayout) {

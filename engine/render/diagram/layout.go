@@ -102,7 +102,7 @@ func (r *renderer) chooseLayout(t *table) layout {
 	if !r.Large {
 		return l
 	}
-	cards := newCardGrid(r.cards())
+	cards := r.grid()
 	isLone := len(t.replicas) == 1 && len(cards.tiers) == 0 && len(cards.strip) <= 1 // it has no gutter to pass a strip
 	if l.is(narratedLayout) && isLone {
 		return loneLayout

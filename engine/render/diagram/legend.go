@@ -75,10 +75,11 @@ func (s *Diagram) UsedSigns(o Options) (signs Signs) {
 	r := newRenderer(s, o)
 	signs = signCompared.onlyIf(s.replicas != nil) | SignApart.onlyIf(r.marksDifference()) | s.faultSigns()
 	for _, n := range s.Scene.Nodes {
-		for _, p := range r.shownPlaces(n) {
-			if r.isBlankedByOptions(n, p.Place) {
+		for _, place := range r.placesToShow(n) {
+			if place.Tree != nil || r.isBlankedByOptions(n, place) { // trees have a legend of their own
 				continue
 			}
+			p := r.newCardPlace(n, place)
 			signs |= p.signs | signDamaged.onlyIf(p.Data != nil && len(p.Data.Damaged) > 0)
 			for _, item := range slices.Concat(p.rows...) {
 				signs |= item.signs

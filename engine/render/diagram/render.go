@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/a-h/templ"
 
@@ -40,6 +41,7 @@ type renderer struct {
 	*Diagram
 	Options
 	survey    *survey
+	grid      func() cardGrid // lazy, since the legend needs none
 	layout    layout          // set by newTable
 	explained map[string]bool // the glossary terms that the Tab key already stops at
 	badges    []spot          // where the badges go: one failure, one cause and one patch effect
@@ -52,6 +54,7 @@ type renderer struct {
 
 func newRenderer(s *Diagram, o Options) *renderer {
 	r := &renderer{Diagram: s, Options: o, survey: surveyOf(s.scenario, o.OnlyPreset), explained: map[string]bool{}}
+	r.grid = sync.OnceValue(func() cardGrid { return newCardGrid(r.cards()) })
 	r.cure = r.chooseCure()
 	r.shared = r.findSharedFailure()
 	r.chooseBadges()
@@ -161,17 +164,19 @@ type shownPlace struct {
 	hasHintLast bool    // the hint follows the value, so that it cannot move it
 }
 
-// shownPlaces returns the places of n to render: all, or on a compact diagram the essential ones.
-func (r *renderer) shownPlaces(n scene.Node) []shownPlace {
-	var all []shownPlace
-	for _, p := range n.Places {
-		if !r.Compact || isEssential(n, p) {
-			shown := r.newShownPlace(n, p, true)
-			shown.moveQuoteBehind()
-			all = append(all, shown)
-		}
+// placesToShow returns the places of n to render: all, or on a compact diagram the essential ones.
+func (r *renderer) placesToShow(n scene.Node) []scene.Place {
+	if !r.Compact {
+		return n.Places
 	}
-	return all
+	return slices.DeleteFunc(slices.Clone(n.Places), func(p scene.Place) bool { return !isEssential(n, p) })
+}
+
+// newCardPlace prepares a place of the card n for rendering.
+func (r *renderer) newCardPlace(n scene.Node, p scene.Place) shownPlace {
+	shown := r.newShownPlace(n, p, true)
+	shown.moveQuoteBehind()
+	return shown
 }
 
 // newShownPlace prepares a place of n for rendering. If mayTick is set, a place that shows that the run ends well

@@ -51,12 +51,7 @@ func Build[V any](e *Env, w http.ResponseWriter, r *http.Request, sc *engine.Sce
 func buildOnce[K comparable, V any](e *Env, w http.ResponseWriter, r *http.Request, key K, build func(*http.Request) (V, error)) (V, error) {
 	setWriteTimeout(w, e.ScaleTimeout(3*responseTimeout)) // to wait, to build and to send
 	shared := &http.Request{URL: r.URL, Host: r.Host, TLS: r.TLS, Form: r.Form}
-	built, err := searches.Do(r.Context(), e.Builds, searches.Wait, key, func(ctx context.Context) (built V, err error) {
-		leave, err := e.Catalog.AwaitPageTurn(ctx, shared.URL.Path)
-		if err != nil {
-			return built, FileError(err)
-		}
-		defer leave()
+	built, err := searches.Do(r.Context(), e.Builds, searches.Wait, key, func(ctx context.Context) (V, error) {
 		return build(shared.WithContext(ctx))
 	})
 	setWriteTimeout(w, responseTimeout)
@@ -66,8 +61,8 @@ func buildOnce[K comparable, V any](e *Env, w http.ResponseWriter, r *http.Reque
 	return built, err
 }
 
-// usesBuild reports whether the route of a request uses [Build], which waits for a page turn itself. The middleware
-// must not also wait for one. Equal requests would then pass one at a time, and could not share a build.
+// usesBuild reports whether the route of a request uses [Build]. Such a request takes no turn of the pages: a build
+// can last a minute, during which nobody could step through a large file.
 func usesBuild(r *http.Request) bool {
 	return slices.Contains([]string{"embed", "export", "picture.png", "shorten"}, path.Base(r.URL.Path))
 }

@@ -18,7 +18,7 @@ const (
 	progressTime = 15 * time.Second
 )
 
-// responseTimeout is how long a response may take once its work is done.
+// responseTimeout is how long a response may stall once its work is done.
 const responseTimeout = 30 * time.Second
 
 // Limits of the large uploads that a server receives at once. They wait in temporary files.

@@ -13,7 +13,7 @@ import (
 	"interleave/engine/sentences"
 )
 
-// maxUnsentBytes limits the memory of the files that are built, and that their visitors have not read yet.
+// maxUnsentBytes limits the memory of the pages and files that their visitors have not read yet.
 const maxUnsentBytes = 128 << 20
 
 // MaxFileBytes is the size of the largest export that a server builds.
@@ -70,8 +70,7 @@ func (e *Env) SendStream(w http.ResponseWriter, r *http.Request, measure func(*h
 	return nil
 }
 
-// sendFile responds with a file. If that fails halfway, it breaks the connection, so that no client takes the
-// beginning for the whole file.
+// sendFile responds with a file.
 func (e *Env) sendFile(w http.ResponseWriter, r *http.Request, file *File) {
 	header := w.Header()
 	if file.Name != "" {
@@ -79,15 +78,64 @@ func (e *Env) sendFile(w http.ResponseWriter, r *http.Request, file *File) {
 	}
 	header.Set("Cache-Control", cmp.Or(file.CacheControl, "no-cache"))
 	header.Set("Content-Type", file.Type)
-	header.Set("Content-Length", strconv.Itoa(file.size())) // in HTTP/1.0, only this tells of a broken connection
-	d := &download{file: file, abort: func() { setWriteTimeout(w, 0) }}
+	header.Set("Content-Length", strconv.Itoa(file.size())) // compression removes it
+	w.WriteHeader(http.StatusOK)
+	e.sendBody(w, r, file)
+}
+
+// sendBody sends the content of a file, for as long as the visitor keeps reading. If that fails halfway, it breaks the
+// connection. A client then sees that the file is incomplete, from its length, its chunks or its compression.
+func (e *Env) sendBody(w http.ResponseWriter, r *http.Request, file *File) {
+	body := &pacedWriter{w: w}
+	d := &download{file: file, abort: body.abort}
 	e.downloads.add(d, maxUnsentBytes)
 	defer e.downloads.remove(d)
-	w.WriteHeader(http.StatusOK)
-	if err := file.write(r.Context(), w); err != nil {
+	if err := file.write(r.Context(), body); err != nil {
 		e.Log.Debug("the reader is gone", "at", LogTarget(r), "err", err)
-		d.abort()
+		body.abort()
 	}
+}
+
+// minSentBytes is how much of a response must leave within each responseTimeout.
+const minSentBytes = 32 << 10
+
+// A pacedWriter moves the write deadline of a connection while bytes leave.
+type pacedWriter struct {
+	w    http.ResponseWriter
+	left int // bytes until the deadline moves
+
+	mu        sync.Mutex
+	isAborted bool
+}
+
+func (p *pacedWriter) Write(b []byte) (written int, err error) {
+	for len(b) > written && err == nil {
+		if p.left == 0 {
+			p.extendDeadline()
+			p.left = minSentBytes
+		}
+		var n int
+		n, err = p.w.Write(b[written:min(len(b), written+p.left)])
+		written += n
+		p.left -= n
+	}
+	return written, err
+}
+
+func (p *pacedWriter) extendDeadline() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.isAborted {
+		setWriteTimeout(p.w, responseTimeout)
+	}
+}
+
+// abort makes the write under way and all later ones fail. Any goroutine may call it.
+func (p *pacedWriter) abort() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.isAborted = true
+	setWriteTimeout(p.w, 0)
 }
 
 // A download is a file on its way to one visitor.

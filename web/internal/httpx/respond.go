@@ -35,7 +35,11 @@ func (e *Env) Render(w http.ResponseWriter, r *http.Request, status int, c templ
 	if err != nil {
 		panic(fmt.Errorf("render %s: %w", r.URL.Path, err))
 	}
-	e.Send(w, r, status, "text/html; charset=utf-8", b.Bytes())
+	markup := b.Bytes()
+	if catalog.NamesUpload(r.URL.Path) || r.Method == http.MethodPost { // the answer to a form may quote its files
+		markup = escapeControls(markup)
+	}
+	e.Send(w, r, status, "text/html; charset=utf-8", markup)
 }
 
 // SendJSON responds with value, or with the status and message of err if that is not nil.
@@ -58,9 +62,7 @@ func (e *Env) Send(w http.ResponseWriter, r *http.Request, status int, kind stri
 	header.Set("Content-Type", kind)
 	header.Set("Cache-Control", cmp.Or(header.Get("Cache-Control"), "no-cache"))
 	w.WriteHeader(status)
-	if _, err := w.Write(text); err != nil {
-		e.Log.Debug("the reader is gone", "at", LogTarget(r), "err", err)
-	}
+	e.sendBody(w, r, &File{Content: text})
 }
 
 // Redirect responds with a redirect that browsers do not cache.

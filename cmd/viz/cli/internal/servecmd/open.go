@@ -11,6 +11,7 @@ import (
 	"mime/multipart"
 	"net"
 	"net/http"
+	"net/netip"
 	"os"
 	"slices"
 	"strconv"
@@ -179,6 +180,7 @@ func runOpen(p *app.Program, cmd *cobra.Command, o serveOptions) error {
 		return err
 	}
 	show := func(link string) error {
+		link = withReachableHost(link)
 		p.Print(map[string]string{"link": link}, link+"\n")
 		if o.open {
 			openBrowser(ctx, link, log)
@@ -219,6 +221,19 @@ func runOpen(p *app.Program, cmd *cobra.Command, o serveOptions) error {
 func publicLink(base app.BaseURL, address string) string {
 	_, path, _ := strings.Cut(strings.TrimPrefix(address, "http://"), "/")
 	return base.URL.Scheme + "://" + base.URL.Host + "/" + path
+}
+
+// withReachableHost replaces the host of a link if it stands for all interfaces, as that of --addr 0.0.0.0:8080 does.
+func withReachableHost(link string) string {
+	hostport, _, _ := strings.Cut(strings.TrimPrefix(link, "http://"), "/")
+	if strings.HasPrefix(hostport, ":") {
+		return withReachableHost("http://0.0.0.0" + strings.TrimPrefix(link, "http://"))
+	}
+	at, err := netip.ParseAddrPort(hostport)
+	if err != nil || !at.Addr().IsUnspecified() {
+		return link
+	}
+	return strings.Replace(link, hostport, addrForOtherMachines(net.TCPAddrFromAddrPort(at)), 1)
 }
 
 // portStatus tells what listens at an address.

@@ -172,7 +172,7 @@ func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger
 	if o.traces != nil {
 		path += o.traces.LinkSuffix
 	}
-	address := "http://" + listener.Addr().String() + path
+	address := "http://" + addrForOtherMachines(listener.Addr()) + path
 	ready(address)
 	ctx, cancel := context.WithCancel(ctx)
 	var wg sync.WaitGroup

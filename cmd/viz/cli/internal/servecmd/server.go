@@ -142,7 +142,7 @@ func serveMetrics(ctx context.Context, listener net.Listener, site siteHandler, 
 	})
 	server := &http.Server{Handler: mux, ReadTimeout: readHeaderTimeout, WriteTimeout: writeTimeout, IdleTimeout: idleTimeout}
 	context.AfterFunc(ctx, func() { server.Close() })
-	log.Info("metrics can be read", "at", "http://"+listener.Addr().String()+"/metrics")
+	log.Info("metrics can be read", "at", "http://"+addrForOtherMachines(listener.Addr())+"/metrics")
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		log.Error("metrics cannot be read any more", "err", err)
 	}

@@ -65,3 +65,19 @@ func TestReachableAddr(t *testing.T) {
 		}
 	}
 }
+
+// Nobody can open a link to 0.0.0.0 or [::] from another machine.
+func TestPrintedLinkHasReachableHost(t *testing.T) {
+	reachable := "http://" + addrForOtherMachines(&net.TCPAddr{IP: net.IPv4zero, Port: 80}) + "/s/a?k=1"
+	for link, want := range map[string]string{
+		"http://[::]:80/s/a?k=1":      reachable,
+		"http://0.0.0.0:80/s/a?k=1":   reachable,
+		"http://:80/s/a?k=1":          reachable,
+		"http://127.0.0.1:80/s/a?k=1": "http://127.0.0.1:80/s/a?k=1",
+		"https://viz.example/s/a":     "https://viz.example/s/a",
+	} {
+		if got := withReachableHost(link); got != want {
+			t.Errorf("withReachableHost(%q) = %q, want %q", link, got, want)
+		}
+	}
+}

@@ -263,7 +263,7 @@ func TestClassroomInvites(t *testing.T) {
 	presenter, classroom := opened(t)
 	_, _, page := presenter.opens(classroom, nil)
 	port := presenter.base[strings.LastIndex(presenter.base, ":")+1:]
-	if !strings.Contains(text(page), "viz serve --addr 0.0.0.0:"+port) {
+	if !strings.Contains(text(page), "--addr 0.0.0.0:"+port) {
 		t.Error("on a loopback address the page does not say how to start for others")
 	}
 	link := presenter.base + classroom
@@ -298,7 +298,7 @@ func TestClassroomReached(t *testing.T) {
 		page := body(t, ask(host, open))
 		invitation := `<p class="join">` + want + made.Header.Get("Location") + `<`
 		wantText(t, "the room's page at "+host, strings.ReplaceAll(page, "<wbr>", ""), invitation)
-		wantNoText(t, "the room's page at "+host, page, "viz serve --addr")
+		wantNoText(t, "the room's page at "+host, page, "--addr 0.0.0.0")
 	}
 }
 

@@ -111,10 +111,10 @@ func TestStoredFileNeedsFilesOnBehindProxy(t *testing.T) {
 	}
 }
 
-var advisedCommand = regexp.MustCompile(`viz (serve --files on|open --files on FILE)`)
+var advisedFlag = regexp.MustCompile(`add “(--files on)”`)
 
-// Each command that a refusal names shows the file behind a forwarded port.
-func TestRefusalsNameCommandsThatWork(t *testing.T) {
+// The flag that a refusal names shows the file behind a forwarded port, with either command.
+func TestRefusalsNameFlagThatWorks(t *testing.T) {
 	const trace = tracesDir + "commit-shipped.out"
 	for _, by := range []route{keepingHost, rewritingHost} {
 		data := t.TempDir()
@@ -125,15 +125,15 @@ func TestRefusalsNameCommandsThatWork(t *testing.T) {
 		if status != http.StatusForbidden {
 			t.Fatalf("by %+v, a private file answers %d, want 403", by, status)
 		}
-		advice := advisedCommand.FindAllStringSubmatch(refusal, -1)
-		if len(advice) != 2 {
-			t.Fatalf("by %+v, the refusal names %q, want one command for serve and one for open", by, advice)
+		advice := advisedFlag.FindStringSubmatch(refusal)
+		if advice == nil {
+			t.Fatalf("by %+v, the refusal names no flag to add: %s", by, refusal)
 		}
-		for _, command := range advice {
-			args := strings.Fields(strings.Replace(command[1], "FILE", "--no-browser "+trace, 1))
-			s := startServer(t, append(args, "--addr", "127.0.0.1:0", "--data", data)...)
+		for _, command := range [][]string{{"serve"}, {"open", "--no-browser", trace}} {
+			args := append(command, "--addr", "127.0.0.1:0", "--data", data)
+			s := startServer(t, append(args, strings.Fields(advice[1])...)...)
 			if status, _ := s.request(t, by, file); status != http.StatusOK {
-				t.Errorf("after %s, the file by %+v answers %d, want 200", command[0], by, status)
+				t.Errorf("after %s with %s, the file by %+v answers %d, want 200", command[0], advice[1], by, status)
 			}
 			s.cancel()
 		}

@@ -11,7 +11,7 @@ import (
 // RequireOwnHost refuses a request unless its Host is a loopback name or the host of Base. A page of another site can
 // make its own name resolve to this machine (DNS rebinding), but it cannot choose the Host.
 func (e *Env) RequireOwnHost(next http.Handler) http.Handler {
-	refusal := "This server answers only at localhost. To allow other names, " + e.filesOnAdvice() +
+	refusal := "This server answers only at localhost. To allow other names, " + filesOnAdvice +
 		" To allow one name, and keep opened files private, give its URL with --base instead."
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
@@ -35,7 +35,8 @@ var forwardingHeaders = []string{"Forwarded", "Via", "X-Forwarded-For", "X-Forwa
 
 // isForwarded reports whether a request shows that it has passed a proxy. Its Host then says nothing about its sender.
 func isForwarded(r *http.Request) bool {
-	// With a bare proxy_pass, nginx rewrites Host and adds no header. But it speaks HTTP/1.0, which no browser does.
+	// With a bare proxy_pass, nginx rewrites Host and adds no header. Before 1.29.7 it speaks HTTP/1.0, which no browser
+	// does. Later versions speak HTTP/1.1, and nothing tells their requests from local ones.
 	if r.ProtoMajor == 1 && r.ProtoMinor == 0 {
 		return true
 	}

@@ -103,15 +103,15 @@ func (e *Env) PublicHost(r *http.Request) (host string, alone bool) {
 	return r.Host, true
 }
 
-// ShareCommand returns the command that starts a server for others, or "" if they can reach this
-// one.
+// ShareCommand returns what to add to the server's command so that others can reach it, or "" if they can already. A
+// whole command would lack the server's other flags, such as --data.
 func (e *Env) ShareCommand(r *http.Request) string {
 	host, alone := e.PublicHost(r)
 	if !alone {
 		return ""
 	}
-	_, port, _ := net.SplitHostPort(host)
-	return e.Executable + " serve --addr 0.0.0.0:" + port
+	_, port, _ := net.SplitHostPort(cmp.Or(e.Reach, host)) // behind a tunnel or a proxy, Host has another port or none
+	return "--addr 0.0.0.0:" + port
 }
 
 // isLoopback reports whether a host, with or without a port, is a loopback address.

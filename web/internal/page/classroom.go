@@ -20,7 +20,7 @@ type Classroom struct {
 	// What follows is for the presenter.
 	Link   string        // whole address of the classroom, as others reach it
 	QR     string        // Link as a QR code, in a data URL; empty: nobody else can open it
-	Alone  string        // the command that opens this server to others; empty: they can already reach it
+	Alone  string        // the flag that opens this server to others; empty: they can already reach it
 	Course []CourseEntry // the walkthroughs to which the class can move on
 }
 

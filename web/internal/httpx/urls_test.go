@@ -1,0 +1,23 @@
+package httpx
+
+import (
+	"net/http"
+	"testing"
+
+	"interleave/web/internal/places"
+)
+
+// The advice names only a flag, so that the server keeps its others. Its port is the one that the server listens on.
+func TestShareCommand(t *testing.T) {
+	e := &Env{Places: &places.Places{}, Reach: "127.0.0.1:8080"}
+	for host, want := range map[string]string{
+		"127.0.0.1:8080":  "--addr 0.0.0.0:8080",
+		"localhost":       "--addr 0.0.0.0:8080",
+		"localhost:9000":  "--addr 0.0.0.0:8080",
+		"viz.example:443": "",
+	} {
+		if got := e.ShareCommand(&http.Request{Host: host}); got != want {
+			t.Errorf("at %s, ShareCommand() = %q, want %q", host, got, want)
+		}
+	}
+}

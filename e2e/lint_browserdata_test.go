@@ -52,7 +52,7 @@ func (d compatData) add(path string, feature jsonObject) {
 }
 
 // supports reports whether a statement of the table covers a version, without a flag or another name.
-// A partial implementation counts, because the table has entries of their own for the missing parts.
+// A partial implementation does not count: Chrome 110 recognises mask, but ignores its values.
 func supports(statement any, version float64) bool {
 	s, _ := statement.(jsonObject)
 	isReached := func(key string) bool {
@@ -61,7 +61,7 @@ func supports(statement any, version float64) bool {
 		return err == nil && since <= version
 	}
 	isStandard := s["flags"] == nil && s["prefix"] == nil && s["alternative_name"] == nil
-	return isReached("version_added") && !isReached("version_removed") && isStandard
+	return isReached("version_added") && !isReached("version_removed") && isStandard && s["partial_implementation"] == nil
 }
 
 // byName returns the paths that have one of the prefixes, by their last element.

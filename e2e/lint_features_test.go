@@ -25,16 +25,23 @@ var toleratedFeatures = map[string][]string{
 		"css.selectors.details-content", "css.selectors.popover-open",
 		"css.properties.grid-template-columns.subgrid",
 	},
-	"scripts use plain strings instead":  {"api.TrustedTypePolicyFactory.createPolicy"},
+	"scripts use plain strings instead": {"api.TrustedTypePolicyFactory.createPolicy"},
+	"a window stands in":                {"api.Document.exitFullscreen", "api.Element.requestFullscreen"},
+	"we use only the part that works": {
+		"api.AbortSignal.timeout_static", // not the name of its error
+		"css.properties.paint-order",     // only in SVG
+		"css.selectors.marker",           // only its colour
+	},
 	"a step takes a little longer":       {"css.at-rules.property"},
 	"some filters and marks are missing": {"css.selectors.has"},
 	"it only looks a little different": {
+		"css.properties.accent-color", "css.properties.overscroll-behavior",
 		"css.properties.content-visibility", "css.properties.cursor", "css.properties.forced-color-adjust", "css.properties.overflow-anchor",
 		"css.properties.resize", "css.properties.scrollbar-color", "css.properties.scrollbar-width", "css.properties.text-wrap",
 	},
-	"paper has worse breaks, margins or colours": {
+	"paper has worse breaks or margins": {
 		"css.at-rules.page", "css.properties.break-after.avoid", "css.properties.break-before.avoid", "css.properties.orphans",
-		"css.properties.print-color-adjust", "css.properties.widows",
+		"css.properties.widows",
 	},
 }
 
@@ -65,6 +72,10 @@ func TestFeatureFinder(t *testing.T) {
 		{"a.css", "a { color: red; text-decoration: underline; -webkit-user-select: none; user-select: none }", ""},
 		{"a.css", "a { text-decoration: underline 2px }", "css.properties.text-decoration.includes_color-and-style"},
 		{"a.css", "a { user-select: none }", "css.properties.user-select"},
+		{"a.css", "a { mask: url(a.svg) }", "css.properties.mask"},
+		{"a.css", "a { top: 1.5em; height: calc(100dvh - 2cqw) }", ""},
+		{"a.css", "a { height: 2lh }", "css.types.length.lh"},
+		{"a.css", "a { --room: calc(-.5rcap + 1px) }", "css.types.length.rcap"},
 		{"a.css", "a { grid-template-rows: subgrid }", "css.properties.grid-template-rows.subgrid"},
 		{"a.css", "a { color: light-dark(red, blue) }", "css.types.color.light-dark"},
 		{"a.css", "a:user-valid { top: 0 }", "css.selectors.user-valid"},
@@ -107,6 +118,7 @@ var (
 	cssBlock       = regexp.MustCompile(`\{([^{}]*)\}`)
 	cssDeclaration = regexp.MustCompile(`([\w-]+)\s*:([^;]*)`)
 	cssWord        = regexp.MustCompile(`([\w-]+)(\(?)`)
+	cssUnit        = regexp.MustCompile(`(?:^|[\s(,*/+-])[\d.]+([a-z]+)\b`)
 	cssAtRule      = regexp.MustCompile(`@([\w-]+)`)
 	pseudoClass    = regexp.MustCompile(`:([a-z-]+)`)
 	decorationPart = regexp.MustCompile(`^(none|underline|overline|line-through|inherit)$`)
@@ -176,6 +188,9 @@ func (f featureFinder) inSheet(sheet string) (used []string) {
 func (f featureFinder) inDeclaration(name, value string) []string {
 	property := "css.properties." + name
 	used := []string{property}
+	for _, unit := range cssUnit.FindAllStringSubmatch(value, -1) {
+		used = append(used, "css.types.length."+unit[1])
+	}
 	if len(f.data[property]) > 0 {
 		return used // its values tell nothing more
 	}

@@ -13,6 +13,15 @@ import (
 // savedFolder has the bundles that no server serves.
 const savedFolder = "saved"
 
+// oldestBrowsers are the versions that docs/deployment.md promises. esbuild adds the prefixes that they need.
+var oldestBrowsers = []api.Engine{
+	{Name: api.EngineChrome, Version: "110"},
+	{Name: api.EngineEdge, Version: "110"},
+	{Name: api.EngineFirefox, Version: "115"},
+	{Name: api.EngineSafari, Version: "16.4"},
+	{Name: api.EngineIOS, Version: "16.4"},
+}
+
 // bundle returns the bundles of a folder static by their paths. A warning of esbuild is an error.
 func bundle(folder string, withMaps bool) (map[string][]byte, error) {
 	folder, err := filepath.Abs(folder)
@@ -62,8 +71,10 @@ func commonOptions(folder string) api.BuildOptions {
 		MinifyIdentifiers: true,
 		KeepNames:         true, // stack traces stay readable, and browser tests find timers by the names of their functions
 		Target:            api.ES2022,
-		Charset:           api.CharsetASCII, // as a saved page needs
-		TsconfigRaw:       "{}",             // or one in a folder above the clone would count
+		Engines:           oldestBrowsers,
+		Supported:         map[string]bool{"regexp-unicode-property-escapes": true}, // esbuild would ask for the newest Unicode
+		Charset:           api.CharsetASCII,                                         // as a saved page needs
+		TsconfigRaw:       "{}",                                                     // or one in a folder above the clone would count
 		External:          []string{"*.woff2"},
 		Plugins:           []api.Plugin{{Name: "lazy imports", Setup: keepLazyImports}, {Name: "sheets", Setup: completeSheets}},
 	}

@@ -58,7 +58,7 @@ func TestServerStopsExportOfVisitorWhoLeft(t *testing.T) {
 			t.Errorf("the third export has status %d, want 200", status)
 		}
 	})
-	if size > 1<<30 { // a whole page allocates several GiB
-		t.Errorf("the exports allocate %d MiB, want at most 1,024", size>>20)
+	if size > 512<<20 { // two whole pages allocate over 1 GiB
+		t.Errorf("the exports allocate %d MiB, want at most 512", size>>20)
 	}
 }

@@ -106,3 +106,17 @@ func TestCutStreamIsAnError(t *testing.T) {
 		}
 	}
 }
+
+func TestServerStreamsShiVizOfLog(t *testing.T) {
+	site, link := streamedITF(t)
+	recorder := httptest.NewRecorder()
+	writes := 0
+	w := watchedResponse{recorder, func(int) { writes++ }}
+	site.ServeHTTP(w, httptest.NewRequest(http.MethodGet, strings.Replace(link, "=itf", "=shiviz", 1), nil))
+	if writes < 600 {
+		t.Errorf("600 events arrive in %d writes, want one for each", writes)
+	}
+	if length := recorder.Result().ContentLength; length != int64(recorder.Body.Len()) {
+		t.Errorf("Content-Length is %d, want %d", length, recorder.Body.Len())
+	}
+}

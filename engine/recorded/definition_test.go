@@ -127,7 +127,7 @@ func TestPropertyLeadsDiagramAndTimeline(t *testing.T) {
 	if want := "a(imported lease state extra0 "; !strings.HasPrefix(markup, want) {
 		t.Errorf("the diagram has %q, want the prefix %q", markup, want)
 	}
-	rows := drawn.Comparison.Rows
+	rows := drawn.Comparison().Rows
 	paths := repeat(len(rows), " ", func(i int) string { return rows[i].Path })
 	if want := "imported lease state term"; paths != want {
 		t.Errorf("the table has %q, want %q", paths, want)
@@ -140,7 +140,7 @@ func TestPropertyLeadsDiagramAndTimeline(t *testing.T) {
 	if want := "2 b Writes lease, term; 4 a Safe"; keyEvents != want {
 		t.Errorf("the timeline has %q, want %q", keyEvents, want)
 	}
-	if got := named(plain); got != "4 a Safe" || sceneAt(t, replayed(plain), 3).Comparison.IsOfProperty {
+	if got := named(plain); got != "4 a Safe" || sceneAt(t, replayed(plain), 3).Comparison().IsOfProperty {
 		t.Errorf("without the specification, the timeline has %s", got)
 	}
 	if s.Codes(s.Run) != plain.Codes(plain.Run) || run.View(4).Digest() != replayed(plain).View(4).Digest() {

@@ -66,14 +66,14 @@ func TestDecidingChangeStandsBesideItsPeers(t *testing.T) {
 		Path:   "s.system.choice",
 		Values: []scene.ComparedValue{{Text: "chose_tea"}, {Text: "chose_mate", Was: "open", Changed: true}, {Text: "open"}},
 	}}
-	if s.Comparison == nil || !reflect.DeepEqual(s.Comparison.Rows, want) {
-		t.Errorf("the comparison is %+v, want the rows %+v", s.Comparison, want)
+	if s.Comparison() == nil || !reflect.DeepEqual(s.Comparison().Rows, want) {
+		t.Errorf("the comparison is %+v, want the rows %+v", s.Comparison(), want)
 	}
 	mail := s.Node("p1").Place("s.messages").Tree.Members
 	if shown := slices.DeleteFunc(slices.Clone(mail), func(m scene.Tree) bool { return m.Tucked }); len(mail) < 20 || len(shown) != 3 {
 		t.Errorf("%d of %d messages are shown, want 3 of at least 20", len(shown), len(mail))
 	}
-	if small := sceneAt(t, replayed(opened(t, "drawn/shop.out")), 1); small.Comparison != nil {
-		t.Errorf("nodes that fit the window have the comparison %+v, want none", small.Comparison)
+	if small := sceneAt(t, replayed(opened(t, "drawn/shop.out")), 1); small.Comparison() != nil {
+		t.Errorf("nodes that fit the window have the comparison %+v, want none", small.Comparison())
 	}
 }

@@ -36,7 +36,7 @@ func TestTableKeepsTheReplicaThatDiffers(t *testing.T) {
 		{name: "it has no node", input: lastReplicaDown(30), want: "r30", omitted: 24},
 	} {
 		run := replayed(openInput(t, c.input))
-		table := sceneAt(t, run, run.Len()).Comparison
+		table := sceneAt(t, run, run.Len()).Comparison()
 		if !slices.Contains(table.Processes, c.want) || len(table.Omitted) != c.omitted || slices.Contains(table.Omitted, c.want) {
 			t.Errorf("%s: the table has %v and omits %v, want %s and %d", c.name, table.Processes, table.Omitted, c.want, c.omitted)
 		}

@@ -69,7 +69,8 @@ func (r *renderer) showsComparison() bool {
 	if r.Scene.Comparison == nil || r.Compact || !r.OmitsEdits {
 		return false
 	}
-	return !r.Scene.Comparison.IsOfProperty || r.Scene.Aligned == nil
+	table := r.Scene.Comparison()
+	return table != nil && (!table.IsOfProperty || r.Scene.Aligned == nil)
 }
 
 func (r *renderer) newAlignedColumn(a scene.AlignedColumn) shownColumn {

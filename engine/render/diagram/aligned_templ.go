@@ -41,7 +41,7 @@ func (r *renderer) recordedOverview() templ.Component {
 			}
 		}
 		if r.showsComparison() {
-			templ_7745c5c3_Err = changedValuesTable(r.Scene.Comparison).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = changedValuesTable(r.Scene.Comparison()).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

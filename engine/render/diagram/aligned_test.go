@@ -11,7 +11,7 @@ import (
 // TestPropertyTableStandsInForRows covers a trace that has too many processes for rows.
 func TestPropertyTableStandsInForRows(t *testing.T) {
 	for _, rows := range [][]scene.AlignedColumn{nil, {{Variable: "log"}}} {
-		drawing := scene.Scene{Nodes: []scene.Node{{Key: "a"}}, Comparison: &scene.Comparison{IsOfProperty: true}, Aligned: rows}
+		drawing := scene.Scene{Nodes: []scene.Node{{Key: "a"}}, Comparison: func() *scene.Comparison { return &scene.Comparison{IsOfProperty: true} }, Aligned: rows}
 		markup := render(t, diagram.Sample(drawing, drawing, "").Render(diagram.Options{OmitsEdits: true}))
 		if got := strings.Contains(markup, "read by the property"); got != (rows == nil) {
 			t.Errorf("with %d aligned columns, the table is drawn: %t, want %t", len(rows), got, rows == nil)
@@ -27,7 +27,7 @@ func TestTableNamesTheNodesThatItOmits(t *testing.T) {
 		"c d e f": {"in 2 of 6 processes", "Not shown: c, d and 2 more"},
 	} {
 		comparison := &scene.Comparison{Processes: []string{"a", "b"}, Omitted: strings.Fields(omitted)}
-		drawing := scene.Scene{Nodes: []scene.Node{{Key: "a"}}, Comparison: comparison}
+		drawing := scene.Scene{Nodes: []scene.Node{{Key: "a"}}, Comparison: func() *scene.Comparison { return comparison }}
 		markup := render(t, diagram.Sample(drawing, drawing, "").Render(diagram.Options{OmitsEdits: true}))
 		for _, words := range want {
 			if !strings.Contains(markup, words) {

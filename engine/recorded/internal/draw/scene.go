@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"interleave/engine/recorded/internal/infer"
 	"interleave/engine/recorded/internal/trace"
@@ -67,11 +68,11 @@ func (d *drawing) drawScene() scene.Scene {
 	if d.excerpt != nil { // the outline and the comparison need all processes
 		return scene.Scene{Nodes: d.nodes, Edits: d.listEdits(changes)}
 	}
-	outline := d.outlineNodes()
+	outline := sync.OnceValue(d.outlineNodes)
 	return scene.Scene{
 		Nodes:      d.nodes,
 		Edits:      d.listEdits(changes),
-		Comparison: d.comparisonTable(outline),
+		Comparison: sync.OnceValue(func() *scene.Comparison { return d.comparisonTable(outline()) }),
 		Aligned:    d.alignColumns(),
 		Outline:    outline,
 	}
@@ -234,6 +235,9 @@ func (d *drawing) addPlace(node *scene.Node, s trackedValue, tree scene.Tree) {
 			s.field = tree.Members[i].Key
 			tree.Members[i].Since = d.log.lastChange(s, d.step)
 		}
+	}
+	if node.Places == nil { // a place is large, and most nodes have one for each variable
+		node.Places = make([]scene.Place, 0, min(len(d.after), maxExcerptFields))
 	}
 	node.Places = append(node.Places, scene.Place{
 		Title:     s.variable,

@@ -30,7 +30,7 @@ func TestPictureHasTheWarningsOfItsFile(t *testing.T) {
 
 func TestPairsAsKeysHaveBrackets(t *testing.T) {
 	drawn := lastStepOf(t, readTrace(t, "pairs-as-keys.out")).diagram.Scene
-	shared := drawn.Outline[len(drawn.Outline)-1]
+	shared := drawn.Outline()[len(drawn.Outline())-1]
 	got := shared.Place("acked").Tree.Text
 	if want := "[⟨1, 1⟩: 0, ⟨1, 2⟩: 3, ⟨2, 1⟩: 0, ⟨2, 2⟩: 0]"; got != want {
 		t.Errorf("got %s, want %s", got, want)
@@ -45,14 +45,14 @@ func TestRemovalIsNoNegativeNumber(t *testing.T) {
 }
 
 func processesOf(s subject) []scene.Node {
-	outline := s.diagram.Scene.Outline
+	outline := s.diagram.Scene.Outline()
 	return outline[:len(outline)-1]
 }
 
 func TestTableHasTheNodesOfThePicture(t *testing.T) {
 	s := lastStepOf(t, readTrace(t, "seventh-replica.out"))
 	shown, _ := s.chooseNodes(processesOf(s))
-	columns := s.diagram.Scene.Comparison.Processes
+	columns := s.diagram.Scene.Comparison().Processes
 	if !hasNode(shown, "dn7") || slices.ContainsFunc(shown, func(n scene.Node) bool { return !slices.Contains(columns, n.Title) }) {
 		t.Errorf("the picture has %s, and the table %v; want dn7, and only nodes of the table", nodeKeys(shown), columns)
 	}

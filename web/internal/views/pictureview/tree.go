@@ -19,8 +19,11 @@ func hasVariables(n scene.Node) bool { return len(n.Places) > 0 && n.Places[0].T
 // drawFile draws the state of an opened file: its aligned rows, a card for each process with its other variables,
 // the shared ones, and what the step changes. It returns the y below them.
 func (p *pen) drawFile(y int, s subject) int {
-	var processes, shared []scene.Node
-	for _, n := range s.diagram.Scene.Outline {
+	var outline, processes, shared []scene.Node
+	if s.diagram.Scene.Outline != nil {
+		outline = s.diagram.Scene.Outline()
+	}
+	for _, n := range outline {
 		if n.Size == scene.Wide {
 			shared = append(shared, n)
 		} else if len(n.Places) > 0 {

@@ -38,8 +38,6 @@ func (p *Plan) declareWords(s answer.Statement) error {
 		return nil // declareCase, addFailures and the step page apply these
 	}
 	switch {
-	case s.Value("replaces") != "":
-		return fmt.Errorf("delete this statement, and write its words in place of %q in the model's source", s.Value("replaces"))
 	case s.Value("aside") != "":
 		return p.eachVersion(s.Value("aside"), func(i int) {
 			p.Aside = append(p.Aside, p.Versions[i])

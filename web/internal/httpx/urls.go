@@ -71,7 +71,7 @@ func (e *Env) BaseForOthers(r *http.Request, sc *engine.Scenario) string {
 // LinkReach returns what decides who can open this server's links to a scenario.
 func (e *Env) LinkReach(r *http.Request, sc *engine.Scenario) page.Reach {
 	reach := places.Reach(e.Places, sc)
-	reach.Alone = e.ShareCommand(r)
+	reach.Alone = e.ShareFlag(r)
 	return reach
 }
 
@@ -103,9 +103,9 @@ func (e *Env) PublicHost(r *http.Request) (host string, alone bool) {
 	return r.Host, true
 }
 
-// ShareCommand returns what to add to the server's command so that others can reach it, or "" if they can already. A
+// ShareFlag returns what to add to the server's command so that others can reach it, or "" if they can already. A
 // whole command would lack the server's other flags, such as --data.
-func (e *Env) ShareCommand(r *http.Request) string {
+func (e *Env) ShareFlag(r *http.Request) string {
 	host, alone := e.PublicHost(r)
 	if !alone {
 		return ""

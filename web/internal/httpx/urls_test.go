@@ -8,7 +8,7 @@ import (
 )
 
 // The advice names only a flag, so that the server keeps its others. Its port is the one that the server listens on.
-func TestShareCommand(t *testing.T) {
+func TestShareFlag(t *testing.T) {
 	e := &Env{Places: &places.Places{}, Reach: "127.0.0.1:8080"}
 	for host, want := range map[string]string{
 		"127.0.0.1:8080":  "--addr 0.0.0.0:8080",
@@ -16,8 +16,8 @@ func TestShareCommand(t *testing.T) {
 		"localhost:9000":  "--addr 0.0.0.0:8080",
 		"viz.example:443": "",
 	} {
-		if got := e.ShareCommand(&http.Request{Host: host}); got != want {
-			t.Errorf("at %s, ShareCommand() = %q, want %q", host, got, want)
+		if got := e.ShareFlag(&http.Request{Host: host}); got != want {
+			t.Errorf("at %s, ShareFlag() = %q, want %q", host, got, want)
 		}
 	}
 }

@@ -164,7 +164,7 @@ func (h *LinkHandler) newView(r *http.Request, code string, l store.Link) shortL
 		Short:   h.FullURL(r, h.Path("/l/"+code)),
 		Long:    h.LinkForOthers(r, long),
 		Home:    page.NavLink{Label: "All reports", Href: h.Path("/")},
-		Reach:   page.Reach{Alone: h.ShareCommand(r)},
+		Reach:   page.Reach{Alone: h.ShareFlag(r)},
 	}
 	if sc := cmp.Or(to.State.Scenario, to.Chapter.Scenario); err == nil && sc != nil {
 		p.Reach = h.LinkReach(r, sc)

@@ -87,7 +87,7 @@ func (h *Handler) ChapterPage() http.HandlerFunc {
 		link := func(path string) string { return h.FullURL(r, path) }
 		p := h.view.chapter(c.whole, c.at, link, h.ShortLinkForm())
 		p.Here = h.PrintedURL(r, h.Path(c.at.String()))
-		p.Share.Alone = h.ShareCommand(r)
+		p.Share.Alone = h.ShareFlag(r)
 		p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
 		if c.warning != "" {
 			p.Notices = append(p.Notices, page.Notice{Text: c.warning})

@@ -39,7 +39,7 @@ func resolveNotesChapter(at address.Chapter) (resolvedChapter, error) {
 func (h *Handler) newNotePage(r *http.Request, c resolvedChapter) notePage {
 	p := h.view.buildNotePage(c, func(path string) string { return h.FullURL(r, path) }, h.ShortLinkForm())
 	p.Here = h.PrintedURL(r, h.Path(c.at.String()))
-	p.Share.Alone = h.ShareCommand(r)
+	p.Share.Alone = h.ShareFlag(r)
 	p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
 	p.Preview = h.LinkPreview("Somebody’s notes on "+p.Issue, p.Summary, p.Stepping)
 	return p

@@ -88,11 +88,6 @@ func CandidateOf(s *engine.Scenario, statement answer.Statement) (setup engine.S
 	return setup, err == nil && hasOtherVersion(setup)
 }
 
-// IsCandidate reports whether answer.txt names a setup as the evidence for a fix other than the patch.
-func (p Plan) IsCandidate(setup engine.Setup) bool {
-	return slices.Contains(p.evidence, setup) && hasOtherVersion(setup)
-}
-
 func hasOtherVersion(setup engine.Setup) bool {
 	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	patched, hasPatch := compare.WithRole(setup, engine.SetupPatched)

@@ -13,15 +13,10 @@ import (
 	"interleave/engine/report/fix"
 )
 
-// Needed returns the nodes that need the patch. Every row that patches all of these nodes passes, and every other row
-// fails. ok is false if the table shows no such set of nodes. The result does not prove that the other nodes can stay
-// unpatched: see [Table.IsEnough].
-func (t *Table) Needed(found fix.Found) (nodes []string, ok bool) {
-	return t.NeededFor(t.Patch(), found)
-}
-
-// NeededFor is [Table.Needed] for any fix.
-func (t *Table) NeededFor(u rollout.Upgrade, found fix.Found) (nodes []string, ok bool) {
+// Needed returns the nodes that need a fix. Every row that gives it to all of these nodes passes, and every other row
+// fails. ok is false if the table shows no such set of nodes. The result does not prove that the other nodes can do
+// without the fix: see [Table.IsEnough].
+func (t *Table) Needed(u rollout.Upgrade, found fix.Found) (nodes []string, ok bool) {
 	isNeeded := slices.Repeat([]bool{true}, len(u.Nodes))
 	cells := make([]Cell, len(u.Sets))
 	for i, row := range u.Sets {

@@ -100,14 +100,22 @@ func (p *Plan) violates(setup engine.Setup, events engine.Schedule, property str
 }
 
 // With returns a setup with the patch on all nodes, and the same settings.
-func With(setup engine.Setup) engine.Setup { return withRole(setup, engine.SetupPatched) }
+func With(setup engine.Setup) engine.Setup {
+	if patched, ok := compare.WithRole(setup, engine.SetupPatched); ok {
+		return patched
+	}
+	return setup
+}
 
-// Without returns a setup with the unpatched version on all nodes, and the same settings.
-func Without(setup engine.Setup) engine.Setup { return withRole(setup, engine.SetupUnpatched) }
-
-func withRole(setup engine.Setup, role engine.SetupRole) engine.Setup {
-	if other, ok := compare.WithRole(setup, role); ok {
-		return other
+// Without returns a setup with the unpatched version on all nodes, and the same settings. If a draft declares no
+// unpatched setup, the default one stands in for it.
+func Without(setup engine.Setup) engine.Setup {
+	before, isDeclared := setup.Scenario().Unpatched()
+	if !isDeclared {
+		before = setup.Scenario().Default()
+	}
+	if unpatched, err := setup.With(compare.Versions(before, setup)...); err == nil {
+		return unpatched
 	}
 	return setup
 }

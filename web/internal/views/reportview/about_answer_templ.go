@@ -117,7 +117,7 @@ func (v aboutView) evidenceSection() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if a := v.Answer; a.Points != nil {
+		if a := v.Answer; a.Standing != patch.Unchecked {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<section id=\"evidence\" class=\"points\"><header><h2>The evidence</h2><button class=\"quietlink\" type=\"button\" popovertarget=\"share\">Copy for Jira or as Markdown</button></header>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

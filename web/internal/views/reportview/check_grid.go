@@ -27,6 +27,7 @@ type gridColumn struct {
 	meaning string // what the version changes
 	href    string // plays the report's run with these versions; may be empty
 	family  string // the heading above several columns; "" for the first two
+	notes   []int
 }
 
 type gridRow struct {
@@ -59,7 +60,11 @@ func (v checkView) newGridView() gridView {
 	g := v.Answer.Grid
 	view := gridView{Grid: g}
 	for i := range g.Columns {
-		view.columns = append(view.columns, v.newGridColumn(i))
+		column := v.newGridColumn(i)
+		for _, note := range g.Columns[i].Notes {
+			column.notes = append(column.notes, view.number([]string{note.Says})...)
+		}
+		view.columns = append(view.columns, column)
 	}
 	for i, row := range g.Rows {
 		r := gridRow{Row: row, name: nameRow(g.Scenario, row), href: v.pointURL(row), notes: view.number(row.Notes)}
@@ -192,8 +197,16 @@ func (g gridView) families() (all []columnFamily) {
 	return all
 }
 
-// hasOtherFixes reports whether the grid says more than the first view.
-func (g gridView) hasOtherFixes() bool { return len(g.columns) > rollout.PatchColumn+1 }
+// foldLabel returns the words that open the grid, or "" if it says no more than the first view.
+func (g gridView) foldLabel() string {
+	if fixes := len(g.columns) - 1; fixes > 1 {
+		return "Compare all " + strconv.Itoa(fixes) + " fixes"
+	}
+	if patch.Of(g.Scenario).Table.Grid.Notes != nil {
+		return "Show this table with its notes"
+	}
+	return ""
+}
 
 func signClass(sign patch.Sign) string {
 	switch {

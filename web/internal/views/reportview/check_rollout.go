@@ -88,7 +88,7 @@ func (v checkView) describeNeededNodes(u rollout.Upgrade, name string) string {
 	if len(u.Nodes) == 1 {
 		return "The table varies only " + u.Nodes[0] + ", so it says nothing about mixed versions."
 	}
-	needed, isKnown := v.Table.NeededFor(u, v.searchResultOf)
+	needed, isKnown := v.Table.Needed(u, v.searchResultOf)
 	if !isKnown {
 		return ""
 	}

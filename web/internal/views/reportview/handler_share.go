@@ -3,6 +3,7 @@ package reportview
 import (
 	"net/http"
 
+	"interleave/engine/verdict/patch"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
 )
@@ -12,7 +13,7 @@ import (
 func (a reportAnswer) share(e *httpx.Env, r *http.Request, href, upgradeAdvice string) page.ReportShare {
 	s := a.Scenario
 	share := page.ReportShare{Reach: e.LinkReach(r, s), Link: e.FullURL(r, href)}
-	if a.Points == nil {
+	if a.Standing == patch.Unchecked {
 		return share
 	}
 	url := ""

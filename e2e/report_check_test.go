@@ -49,23 +49,30 @@ func TestCheck(t *testing.T) {
 	})
 }
 
-// A card leads to the grid, where a ✓ lists its searches and a ✕ plays its counterexample. A laptop has a table, and a
-// phone a list.
+// A card leads to the table of failures, where a ✓ lists its searches and a ✕ plays its counterexample. The grid of all
+// fixes is one click away, and works in the same way. On a phone only the grid scrolls sideways.
 func TestGrid(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
 		tb := newTab(t, s)
-		for form, width := range map[string]int{"#grid-table": 1280, "#grid-list": 390} {
-			tb.size(width, 844)
+		for _, c := range []struct {
+			table string
+			width int
+		}{{"#failure-table", 1280}, {"#failure-table", 390}, {"#grid-table", 1280}, {"#grid-table", 390}} {
+			tb.size(c.width, 844)
 			tb.open(common(t) + "/")
 			tb.click("#hdds-16810 .to-check a")
-			tb.click(form + " button")
-			says(t, tb, "#grid .menu:popover-open", "The patch", "Default settings", "1,351 states")
+			if c.table == "#grid-table" {
+				tb.click("#grid > summary")
+			}
+			tb.click(c.table + " button")
+			says(t, tb, "#failures .menu:popover-open", "Patched", "Default settings", "1,351 states")
 			if s == scriptOn {
 				axe(t, tb)
 			}
 			tb.press(kb.Escape)
-			tb.click(form + " :is(.filled.x, .x > .filled) a")
+			want(t, fmt.Sprint("the width of the page with ", c), eval[int](tb, "document.documentElement.scrollWidth"), c.width)
+			tb.click(c.table + " .filled.x a")
 			tb.wait(".verdict.bad")
 		}
 	})

@@ -73,12 +73,11 @@ func TestLimitFollowsTheResult(t *testing.T) {
 	for _, link := range []string{
 		cured17458,
 		cured16810,
-		"/s/hdds-17579?a=2&p=patched",
 		"/s/hdds-16810?a=7&p=converges",
 		"/s/hdds-17458/embed?v=om1.wait.om2.wait&a=5&p=report",
 	} {
 		tb.open(base + link)
-		says(t, tb, ".patch-limit", "In other runs, the patch has a")
+		says(t, tb, `.patch-limit[data-tone="warn"]`, "In other runs, the patch")
 		if tb.text("#verdict") == "" {
 			t.Errorf("%s has no result under its headline", link)
 		}
@@ -109,7 +108,7 @@ const hiddenDiffHeight = `(() => {
 func TestLimitLeavesTheDiff(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOff)
-	for _, link := range []string{cured17458, cured17579, cured16810, strings.Replace(cured17458, "?", "/embed?", 1)} {
+	for _, link := range []string{cured17458, cured16810, strings.Replace(cured17458, "?", "/embed?", 1)} {
 		tb.open(common(t) + link)
 		for _, size := range [][2]int{{1440, 780}, {1280, 720}} {
 			tb.size(size[0], size[1])

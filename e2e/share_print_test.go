@@ -72,6 +72,12 @@ func TestPrint(t *testing.T) {
 		tb.open(base + "/s/hdds-17458/check")
 		tb.onPaper("searched")
 	})
+	t.Run("widest grid", func(t *testing.T) {
+		tb := tb.of(t)
+		tb.open(base + "/s/hdds-17579/check")
+		tb.click("#grid > summary")
+		tb.onPaper("widest grid")
+	})
 }
 
 // of is the tab in a test within the test that has opened it.

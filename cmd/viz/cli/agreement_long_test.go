@@ -37,6 +37,12 @@ func TestLargeOutputsAgreeOnPresets(t *testing.T) {
 
 func TestLargeMenuAgreesWithBoxes(t *testing.T) { eachReport(t, compareMenu) }
 
+func TestLargeOutputsAgreeOnThePatch(t *testing.T) { eachReport(t, comparePatchVerdicts) }
+
+func TestLargeEachCrossReplaysToItsFailureWithItsFix(t *testing.T) { eachReport(t, compareCrosses) }
+
+func TestLargeEachTickExcludesTheFailuresOfItsColumn(t *testing.T) { eachReport(t, compareTicks) }
+
 func TestLargeOutputsAgreeOnRandomRuns(t *testing.T) {
 	const runs = 6
 	eachReport(t, func(t *testing.T, server pageServer, s *engine.Scenario) {

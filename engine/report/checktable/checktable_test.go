@@ -48,7 +48,7 @@ func TestOnlyCompleteSearchesPass(t *testing.T) {
 		if cell := table.Judge(table.Patched(), c.found); cell.Passes() != c.passes {
 			t.Errorf("%s: the patch has the cell %+v, want Passes() = %v", c.name, cell, c.passes)
 		}
-		if _, ok := table.Needed(c.found); ok != c.passes {
+		if _, ok := table.Needed(table.Patch(), c.found); ok != c.passes {
 			t.Errorf("%s: the table claims to know which nodes need the patch: %v, want %v", c.name, ok, c.passes)
 		}
 	}
@@ -93,7 +93,7 @@ func TestNodesThatNeedThePatch(t *testing.T) {
 		{id: "etcd-13766", nodes: []string{"m1", "m2"}}, // a defragmentation still fails
 	} {
 		table := tableOf(c.id)
-		nodes, _ := table.Needed(results.FindInTable)
+		nodes, _ := table.Needed(table.Patch(), results.FindInTable)
 		isEnough := table.IsEnough(table.Patch(), nodes, nil, results.FindInTable)
 		if !slices.Equal(nodes, c.nodes) || isEnough != c.isEnough {
 			t.Errorf("%s: %v need the patch; that is enough: %v; want %v and %v", c.id, nodes, isEnough, c.nodes, c.isEnough)
@@ -118,7 +118,7 @@ func TestNoNodeIsNeededWithoutAFailure(t *testing.T) {
 	if !table.Judge(table.Patched(), found).Passes() {
 		t.Fatal("the patched row does not pass")
 	}
-	if nodes, ok := table.Needed(found); ok {
+	if nodes, ok := table.Needed(table.Patch(), found); ok {
 		t.Errorf("%q are said to need the patch, want no answer", nodes)
 	}
 }

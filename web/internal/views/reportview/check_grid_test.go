@@ -11,6 +11,7 @@ import (
 	"interleave/engine/explore/rollout"
 	"interleave/engine/report/fix"
 	"interleave/engine/verdict/patch"
+	"interleave/scenarios/kit"
 	"interleave/scenarios/testdata/clustertest"
 )
 
@@ -132,6 +133,24 @@ func TestAdviceNamesTheFollowUpThatClosesMostAndAddsNothing(t *testing.T) {
 	} {
 		if got := wordsOf(t, checkOf(t, id).Fragment(), "best-follow-up"); !strings.HasPrefix(got, want) || (got == "") != (want == "") {
 			t.Errorf("%s advises %q, want %q", id, got, want)
+		}
+	}
+}
+
+// The first view has no room for the author's notes, so the grid has them, even if it has only two columns.
+func TestEachNoteOfTheAuthorIsShown(t *testing.T) {
+	declared := clustertest.Declaration(clustertest.Options{})
+	declared.Answer = "fixes: x\n  preset report\ntable: On a row.\n  preset report\ntable: On a column.\n  version patched"
+	views := []checkView{searchedView(t, kit.Ready(declared))}
+	for _, s := range reports() {
+		views = append(views, checkOf(t, s.ID))
+	}
+	for _, v := range views {
+		grid := wordsOf(t, v.Fragment(), "grid")
+		for _, note := range v.Table.Grid.Notes {
+			if !strings.Contains(grid, note.Says) {
+				t.Errorf("the grid of %s lacks the note %q", v.Setup.Scenario().ID, note.Says)
+			}
 		}
 	}
 }

@@ -55,7 +55,8 @@
 //     misses if that is on. A run that passes with the option off names both beside its ✓.
 //   - short WORDS: its words in a summary. A note is in a comment only if it has this line. "short -" marks a further
 //     case of an earlier point, and leaves it out of summaries.
-//   - headline WORDS: fewer words still. They name the row if there is no "row".
+//   - headline WORDS: fewer words still. They name the row if there is no "row". Otherwise, those of a "fixes" point
+//     name the ticket's bug in the verdict.
 //
 // The Report says "not confirmed", with the reason, if the evidence does not support a point.
 //

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"encoding/json"
 	"strings"
 	"testing"
 
@@ -76,10 +75,7 @@ func patchVerdicts(t *testing.T, server pageServer, s *engine.Scenario) map[stri
 	report := server.page(t, "/s/"+s.ID+"/about")
 	fixedRun := report.first("#fixes dd > a").attr("href")
 	search := []string{"check", s.ID, "--setup", "patched", "--max-states", "10"}
-	var printed struct{ Patch struct{ Sign, Text string } }
-	if err := json.Unmarshal([]byte(runViz(append(search, "--json")...).stdout), &printed); err != nil {
-		t.Fatal(err)
-	}
+	printed := runCheckJSON(t, exitUnknown, search[1:]...).Patch
 	const inComment, inExport = "in a model", "in all runs"
 	all := map[string]patchVerdict{
 		"Check":            verdictOnPage(check, "#patch-answer"),
@@ -87,7 +83,7 @@ func patchVerdicts(t *testing.T, server pageServer, s *engine.Scenario) map[stri
 		"Run":              verdictOnRun(server.page(t, subpage(fixedRun, "ending"))),
 		"the picture":      verdictInPicture(t, fixedRun),
 		"viz check":        verdictInText(runViz(search...).stdout, "that were searched"),
-		"viz check --json": verdictInText(printed.Patch.Sign+" "+printed.Patch.Text, ""),
+		"viz check --json": {fix.Tone(printed.Tone), printed.Text},
 		"an export":        verdictInText(mustRun(t, exitOK, "export", fixedRun, "--format", "markdown"), inExport),
 	}
 	if card := server.page(t, "/").first("#" + s.ID); card.first("figure").exists() { // the other reports are only listed

@@ -33,6 +33,7 @@ type checkOutput struct {
 
 	Scope           string
 	EarlierFailures []struct{ Flag, Property, Settings string }
+	Patch           struct{ Tone, Text string }
 	Findings        []struct{ Label, Evidence, Text string }
 }
 

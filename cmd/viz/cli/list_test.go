@@ -83,7 +83,7 @@ func TestListJSON(t *testing.T) {
 	if l.Impact == "" {
 		t.Error("the impact is empty, want one")
 	}
-	if want := "open at Ozone 78d5650c (2026-08-23)"; l.Standing != want {
+	if want := "open at Ozone 376c0bac (2027-01-02)"; l.Standing != want {
 		t.Errorf("the standing is %q, want %q", l.Standing, want)
 	}
 	if l.Revision < 1 {
@@ -258,7 +258,7 @@ func TestListText(t *testing.T) {
 	if !strings.HasPrefix(full, strings.SplitAfter(short, "\n")[0]) {
 		t.Errorf("the long list does not begin as the short one: %.200s", full)
 	}
-	wantLines(t, full, "  open at Ozone 78d5650c (2026-08-23)",
+	wantLines(t, full, "  open at Ozone 376c0bac (2027-01-02)",
 		"switches", "settings", "  oms: replicas", "      2  two: a leader and a follower apply the log (default)", "setups", "presets", "events",
 		"  shipped                      every default",
 		"      setup   pause=on",

@@ -23,7 +23,13 @@ func (r Result) regressions() []Row {
 	return rows
 }
 
+// nameBug returns the author's words for what the patch fixes, unless they name a row.
 func (r Result) nameBug() string {
+	for _, row := range r.Rows {
+		if words := row.Statement().Value("headline"); row.IsTicketBug && words != "" && words != row.Name {
+			return words
+		}
+	}
 	if r.Scenario.URL == "" {
 		return "the reported bug"
 	}

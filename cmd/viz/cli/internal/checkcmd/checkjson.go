@@ -35,7 +35,7 @@ type CheckJSON struct {
 }
 
 type patchJSON struct {
-	Sign string `json:"sign" says:"as on the page Check: ✓, ▲ if it adds or worsens a failure, ✕ if it leaves the bug, or empty while searches are unfinished"`
+	Tone string `json:"tone" says:"ok, warn if it adds or worsens a failure, bad if it leaves the bug, or dim while searches are unfinished"`
 	Text string `json:"text" says:"the headline of that page"`
 }
 
@@ -103,7 +103,7 @@ func (c checkResult) addKnownResults(j *CheckJSON) {
 	}
 	if result, ok := judgePatch(c.at.Scenario, c); ok {
 		summary := result.Summary()
-		j.Patch = &patchJSON{Sign: summary.Mark, Text: summary.Says}
+		j.Patch = &patchJSON{Tone: string(summary.Tone), Text: summary.Says}
 		for _, f := range result.Findings {
 			j.Findings = append(j.Findings, findingJSON{Label: f.Label, Evidence: f.Evidence(), Text: f.Sentence()})
 		}

@@ -48,6 +48,9 @@ func (v checkView) holdingAnswer() fix.Sign {
 		if o.isAtBound {
 			return fix.Sign{Tone: fix.Neutral, Says: here + " With other settings, the search is inconclusive."}
 		}
+		if v.Answer.Tone() == fix.Good && v.hasVersionsOf(v.Table.Patched()) { // a failure that it leaves changes no tone
+			return v.allHolds(here + " The patch leaves a failure in other settings.")
+		}
 		return fix.Sign{Mark: "▲", Tone: fix.Warning, Says: here + " But " + o.says + "."}
 	}
 	says := "Every property holds in this case."

@@ -84,3 +84,16 @@ func TestAssumptionIsNoWarning(t *testing.T) {
 		t.Error("the list of violations is not open")
 	}
 }
+
+// The case of the patch itself has the patch's tone, although both of these have failures in other settings.
+func TestCaseOfThePatchHasItsTone(t *testing.T) {
+	for id, want := range map[string]fix.Tone{"hdds-17579": fix.Good, "hdds-16810": fix.Warning} {
+		v := checkOf(t, id)
+		if v.failuresElsewhere() == nil {
+			t.Fatalf("%s has no failure in other settings", id)
+		}
+		if answer, _ := v.headlineAndReason(); answer.Tone != want {
+			t.Errorf("the case of %s says %q, want the tone %q", id, answer, want)
+		}
+	}
+}

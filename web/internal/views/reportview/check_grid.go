@@ -199,10 +199,12 @@ func (g gridView) families() (all []columnFamily) {
 
 // foldLabel returns the words that open the grid, or "" if it says no more than the first view.
 func (g gridView) foldLabel() string {
-	if fixes := len(g.columns) - 1; fixes > 1 {
+	switch fixes := len(g.columns) - 1; {
+	case fixes > 2:
 		return "Compare all " + strconv.Itoa(fixes) + " fixes"
-	}
-	if patch.Of(g.Scenario).Table.Grid.Notes != nil {
+	case fixes == 2:
+		return "Compare both fixes"
+	case patch.Of(g.Scenario).Table.Grid.Notes != nil:
 		return "Show this table with its notes"
 	}
 	return ""

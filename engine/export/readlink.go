@@ -38,8 +38,9 @@ func linesWithRunLinks(text string) (lines []int) {
 var (
 	savedRunLink = regexp.MustCompile(`\b` + keyLink + `[": ]+\S*/s/`)
 	htmlStart    = regexp.MustCompile(`(?i)^<!doctype html`)
-	// reportSummary matches the text that Share copies on Report and Check, in Jira markup or in Markdown.
-	reportSummary = regexp.MustCompile(`(?ms)^(?:h3\.|###) .*^\*\*?Checked:\*`)
+	// reportSummary matches the text that Share copies on Report and Check, in Jira markup or in Markdown. The second
+	// form is that of release 0.22, which tickets may still have.
+	reportSummary = regexp.MustCompile(`(?ms)^(?:h3\.|###) (?:[^\n]*, in a model: |.*^\*\*?Checked:\*)`)
 	savedPageLink = regexp.MustCompile(">" + keyLink + `: +(?:<a href=")?([^"<]+)`)
 	// savedFileLink captures the link in the saved run of an opened file, in any format, and the file's ID.
 	savedFileLink = regexp.MustCompile(`\b` + keyLink + `[":\s]+(?:<a [^>]*?href=")?\S*?(/s/(file-[0-9a-f]{20}(?:-\d+)?)\?[\w.=&-]+)`)

@@ -90,8 +90,8 @@ func TestAboutTells(t *testing.T) {
 	for _, want := range []string{
 		"When does it happen?",
 		"The last snapshot of a bucket is deleted, and then purged.",
-		"fixes the reported divergence",
-		"Gaps",
+		"The patch fixes the ticket’s bug",
+		"Added or made worse, and not in the ticket",
 		"if the flush never does",
 		"Version of om1, om2, om3",
 		"Fixes: the replicas agree, and no OM terminates",

@@ -19,9 +19,9 @@ type reportPoint struct{ says, evidence, link string }
 func reportPoints(report string) (all []reportPoint) {
 	for _, point := range find(report, "dd:haschild(p.evidence):haschild(a)").each() {
 		all = append(all, reportPoint{
-			says:     point.find("p").text(),
+			says:     strings.TrimSpace(strings.TrimSuffix(point.find("p").text(), point.find(".standing").text())),
 			evidence: strings.TrimPrefix(point.find(".evidence").text(), "Evidence: "),
-			link:     point.find("a").attr("href"),
+			link:     point.find("dd > a").attr("href"),
 		})
 	}
 	return all
@@ -38,9 +38,10 @@ func pointAbout(t *testing.T, id, words string) reportPoint {
 	return points[i]
 }
 
-// claimsOn returns the text of each claim above the story of a step page.
+// claimsOn returns the text of each claim of the Report above the story of a step page. The tests of package cli cover
+// what it says about a cell of Check.
 func claimsOn(page string) []string {
-	return find(page, ".narrative.cited:not([data-claim])").texts()
+	return find(page, `.narrative.cited:not([data-claim]):not(:has(a[href$="/check"]))`).texts()
 }
 
 // stepOf returns a step as a script gets it, which waits for no search, and its canonical address.
@@ -136,7 +137,7 @@ func TestClaimStandsAboveThePremise(t *testing.T) {
 	if !hasPremise {
 		t.Error("the story lacks its premise")
 	}
-	wantText(t, "the claim", strings.Join(claimsOn(above), " "), "Stated limits", point.says, "Also seen on real Ozone master 376c0bac.")
+	wantText(t, "the claim", strings.Join(claimsOn(above), " "), "Left by the patch, as the ticket says", point.says, "Also seen on real Ozone master 376c0bac.")
 }
 
 func TestClaimFromTheModelKeepsItsLabel(t *testing.T) {

@@ -136,7 +136,7 @@ func TestNoteNamesGapOfTheSettings(t *testing.T) {
 		{from: patched, choice: "reads=allow-follower", preset: "limit", further: "“reads through Ratis” (off here)"},
 		{from: patched, choice: "reads=linearizable", preset: "limit", further: "“reads through Ratis” (off here)"},
 		{from: patched, choice: "reads=local-lease", preset: "limit-lease", further: "“local-lease reads” (off here)"},
-		{from: patched, choice: "reads=no-hint", preset: "limit-no-hint", further: "not the ticket's"},
+		{from: patched, choice: "reads=no-hint", preset: "limit-no-hint", further: "The ticket does not mention this."},
 		{from: compared, choice: "reads=allow-follower", preset: "limit", further: "“reads through Ratis” (off here)"},
 		{from: unpatched, choice: "reads=local-lease"},
 		{from: compared, choice: "crash=on"},

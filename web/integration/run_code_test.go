@@ -69,7 +69,7 @@ func TestCodeWithholdsTheTickOfAFixThatFailsCheck(t *testing.T) {
 		},
 		{
 			name: "a fix that passes Check in other settings", link: "17579?k=23&p=report",
-			want: listedVersion{title: "All four fixes", hasTick: true},
+			want: listedVersion{title: "Patch + all three follow-ups", hasTick: true},
 		},
 		{
 			name: "a fix that fails on Check, where the patch fails", link: "17579?p=follower-read",
@@ -85,7 +85,7 @@ func TestCodeWithholdsTheTickOfAFixThatFailsCheck(t *testing.T) {
 		},
 		{
 			name: "a fix that fails in other settings", link: "16810?p=report",
-			want: listedVersion{title: "Cap, adopt if equal", showsFailingRun: true},
+			want: listedVersion{title: "Patch + HDDS-16011", showsFailingRun: true},
 		},
 	} {
 		if got := listedVersions(readSettled(t, "/s/hdds-"+c.link)); !slices.Contains(got, c.want) {

@@ -84,7 +84,7 @@ func TestRejectedFixWarnsOfAnotherRun(t *testing.T) {
 // The ticket suggests the null check as an addition to the patch.
 func TestNullCheckIsNotCalledRejected(t *testing.T) {
 	t.Parallel()
-	isRejected := regexp.MustCompile(`\(rejected\)|rejected in the ticket|ticket rejects “|is not the fix`)
+	isRejected := regexp.MustCompile(`\(rejected\)|ticket rejects (“|it)|is not the fix`)
 	for link, want := range map[string]bool{
 		"/s/hdds-16832?p=null-check":                 false,
 		"/s/hdds-16832?v=a.null-check&p=rebootstrap": false,

@@ -115,9 +115,9 @@ func otherVersionNames(s *engine.Scenario, preset string) (names []string) {
 }
 
 // quotesName reports whether a title has a version's name. A title must fit the bar of a phone, so three words in a
-// row are enough.
+// row are enough, and a follow-up needs no "patch +".
 func quotesName(title, name string) bool {
-	words := strings.Fields(name)
+	words := strings.Fields(strings.TrimPrefix(name, "patch + "))
 	length := min(3, len(words))
 	for i := range len(words) - length + 1 {
 		if strings.Contains(strings.ToLower(title), strings.Join(words[i:i+length], " ")) {

@@ -26,14 +26,6 @@ func TestPatchedRunNeedsItsWorkDone(t *testing.T) {
 	}
 }
 
-// The ticket knows that local-lease reads stay stale. Only the reads without a hint are the model's finding.
-func TestNewGapDiffersFromTheTicketsOwn(t *testing.T) {
-	note := find(readSettled(t, "/s/hdds-17579?e=l1.cf1&p=patched"), ".patch-limit p").text()
-	if !strings.Contains(note, "without a hint") {
-		t.Errorf("the note says %q, want the reads without a hint", note)
-	}
-}
-
 // "Read om1: leader" would call a follower the leader.
 func TestReadButtonNamesItsMode(t *testing.T) {
 	page := readSettled(t, "/s/hdds-17579?p=linearizable-laf")

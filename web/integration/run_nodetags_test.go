@@ -16,7 +16,7 @@ func TestNodeTagsStandAlone(t *testing.T) {
 		"17579?v=om1-queue.edge":      "Ratis 3.0–3.2.1",
 		"17458?v=om1-ids.db":          "looks up buckets in RocksDB",
 		"16810?v=d1-serve.tree-first": "reads its tree before its BCSID",
-		"16810?v=d1-raise.tree-first": "write the tree, then raise the BCSID", // it needs no other words
+		"16810?v=d1-raise.tree-first": "write the tree first", // it needs no other words
 	} {
 		diagram := find(read(t, "/s/hdds-"+link), ".stage").markup()
 		wantText(t, "the diagram of "+link, diagram, ">"+want+"<")

@@ -192,7 +192,7 @@ func TestSafeOutlookNamesItsStart(t *testing.T) {
 // TestCheckKeepsTheScopeOfItsSearch uses a patch that fails in 18 of 30 initial states, of which the table has one.
 func TestCheckKeepsTheScopeOfItsSearch(t *testing.T) {
 	page := text(read(t, "/s/hdds-16810/check"))
-	for _, scope := range []string{"but the patch adds a failure", "some do with two commits on d3", "Side effects"} {
+	for _, scope := range []string{"but adds a failure", "some do with two commits on d3", "Added or made worse"} {
 		if !strings.Contains(page, scope) {
 			t.Errorf("Check lacks %q", scope)
 		}

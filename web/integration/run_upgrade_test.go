@@ -23,7 +23,7 @@ func TestUpgradedNodeHasALabel(t *testing.T) {
 		{name: "Run", link: "/s/hdds-16810?" + run, labels: halfway},
 		{name: "Compare", link: "/s/hdds-16810?k=17&w=patched&p=over-claim", labels: halfway},
 		{name: "a walkthrough", link: "/s/hdds-16810/walk/shared-notes?text=" + packed, labels: halfway},
-		{name: "another fix", link: "/s/hdds-17579?v=om2.term-check-laf-reject&p=lesson", labels: []string{"patch, refuse allow-follower reads"}},
+		{name: "another fix", link: "/s/hdds-17579?v=om2.term-check-laf-reject&p=lesson", labels: []string{"patch + refuse allow-follower reads"}},
 	} {
 		if got := find(read(t, c.link), ".ver").texts(); !slices.Equal(got, c.labels) {
 			t.Errorf("%s has the labels %q, want %q", c.name, got, c.labels)

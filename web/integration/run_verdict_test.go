@@ -18,12 +18,12 @@ func TestVerdictLabels(t *testing.T) {
 		{
 			"the version that was asked for has a column",
 			"/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check",
-			"fails: Null check, an OM that cannot catch up",
+			"fails: Null check, an OM that cannot install a checkpoint",
 		},
 		{"a rejected fix is not green", termInKey, "No order fails in these settings. But with two threads, the same work can run twice."},
 		{"a rejected fix names where it fails", termInKey, "Threads: two: “No two equal tasks run at once” is violated"},
-		{"a rejected fix is compared where it fails", termInKey, "worse: Term in task equality, two identical tasks running at once"},
-		{"Check names another bug above the table", patched16832, "Another bug, not in the ticket"},
+		{"a rejected fix is compared where it fails", termInKey, "new: Term in task equality, two tasks for the same work running at once"},
+		{"Check names another bug", patched16832, "Another bug, and not in the ticket"},
 		{"severity", "/s/hdds-16804/about", "How bad is it?No data is harmed"},
 		{"releases", "/s/hdds-17579/about", "Which releases?1.4.0 to 2.2.1"},
 	} {

@@ -33,7 +33,7 @@ func TestShareOffersPublicSite(t *testing.T) {
 		if public < 0 || own < public {
 			t.Errorf("%s does not offer the public link, and then its own", target)
 		}
-		if route == target && !strings.Contains(page, "](https://example.org/bugs"+route) {
+		if route == target && !strings.Contains(page, "](https://example.org/bugs/s/hdds-17458/check)") {
 			t.Errorf("the answer on %s has no links of the public site", target)
 		}
 	}

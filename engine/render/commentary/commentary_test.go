@@ -199,7 +199,7 @@ func TestStoryHasNoFiller(t *testing.T) {
 		}
 		n := tell(analysis.Replaying(), at)
 		facts := n.Facts()
-		note := "the proposed patch"
+		note := "the patch. An OM"
 		if facts.Why != mechanic || !strings.HasPrefix(facts.Patch, note) || n.Headline(scene.Scene{}).Line != s.Impact {
 			t.Errorf("got %+v, want only the scenario's mechanic, impact and note", facts)
 		}

@@ -57,6 +57,9 @@ func (r Result) hintAt(f Finding, setup engine.Setup) Hint {
 			hint.Rest = "the patch misses " + missed + "."
 		}
 	}
+	if mentionOf(f.Statement) == NotInTicket {
+		hint.Rest += " The " + Ticket(r.Scenario) + " does not mention this."
+	}
 	return hint
 }
 
@@ -90,10 +93,16 @@ func kinshipOf(statement answer.Statement, setup engine.Setup, property string, 
 	if !hasPreset || !statement.IsAboutFailure() {
 		return k
 	}
+	theirs, _, _ := s.Preset(preset.Name)
+	isMissingThere := func(sw engine.Switch) bool {
+		return sw.Version && sw.Absent != nil && sw.Absent(theirs) != "" && sw.Absent(setup) == ""
+	}
+	if slices.ContainsFunc(s.Switches, isMissingThere) { // the failure of a smaller cluster says little about this one
+		return k
+	}
 	if report, _ := s.ReportPreset(); property != report.Headline && property == preset.Headline {
 		k.shared++
 	}
-	theirs, _, _ := s.Preset(preset.Name)
 	for _, sw := range s.Settings {
 		choice := engine.Assignment{Key: sw.Key, Choice: theirs.Get(sw.Key)}
 		if !setup.Is(choice.Key, choice.Choice) {

@@ -15,7 +15,7 @@ func TestWhole(t *testing.T) {
 		{"hdds-17458", "patched", "patched"},
 		{"hdds-17458", "oms=3 om*=wait crash=on", "patched · replicas: three · crashes"},
 		{"hdds-17458", "oms=3 om1=wait om2=wait", "patched on om1 and om2 only · replicas: three"},
-		{"hdds-17458", "om1=wait om2=skip-marker", "with the patch on om1, “skip the delete marker” on om2"},
+		{"hdds-17458", "om1=wait om2=skip-marker", "with the patch on om1, “let RocksDB decide” on om2"},
 		{"hdds-17458", "om2-ids=db", "unpatched · bucket lookup during a flush: in RocksDB on om2"},
 		{"hdds-17458", "om1-ids=db om2-ids=db", "unpatched · bucket lookup during a flush: in RocksDB"},
 		{"hdds-16804", "containers=1", "unpatched · containers: one"},

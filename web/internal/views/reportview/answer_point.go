@@ -3,6 +3,7 @@ package reportview
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -27,6 +28,15 @@ func linesOf(points []patch.Point) (lines []answerLine) {
 		last.points = append(last.points, p)
 	}
 	return lines
+}
+
+// sharedBuild returns the real build that has shown all points of the line, or "".
+func (l answerLine) sharedBuild() string {
+	build := l.points[0].Real.Build
+	if slices.ContainsFunc(l.points, func(p patch.Point) bool { return p.Real.Build != build }) {
+		return ""
+	}
+	return build
 }
 
 // sentenceOf returns the words of a point as they stand on a page.

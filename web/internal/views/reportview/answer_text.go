@@ -187,16 +187,22 @@ func (c comment) formatPoints() (text string) {
 	for _, line := range linesOf(c.commentedPoints()) {
 		var clauses []string
 		var commands string
+		title := line.group.Title(c.Scenario)
+		shared := build
+		if other := line.sharedBuild(); other != "" && other != build {
+			title += " on " + other
+			shared = other
+		}
 		for _, p := range line.points {
 			if p.IsNew() && p.Group.Effect != patch.OtherBug {
 				news += c.bullet + c.escape(sentences.Sentence(describePoint(p, build))) + "\n" + c.formatCommand(p)
 			} else {
-				clauses = append(clauses, describePoint(p, build))
+				clauses = append(clauses, describePoint(p, shared))
 				commands += c.formatCommand(p)
 			}
 		}
 		if clauses != nil {
-			known += c.bullet + c.formatParagraph(line.group.Title(c.Scenario), strings.Join(clauses, "; ")+".") + commands
+			known += c.bullet + c.formatParagraph(title, strings.Join(clauses, "; ")+".") + commands
 		}
 	}
 	if news != "" {

@@ -20,13 +20,28 @@ func EscapeMarkdown(text string) string { return EscapeMarkdownWith(text, Markdo
 func EscapeMarkdownWith(text string, code func(word string) string) string {
 	var b strings.Builder
 	from := 0
-	for _, at := range linkLike.FindAllStringIndex(text, -1) {
+	for _, at := range findLinkLike(text) {
 		if word := text[at[0]:at[1]]; !valueAtIndex.MatchString(word) {
 			b.WriteString(escape(text[from:at[0]], markdownSigns, "_") + code(word))
 			from = at[1]
 		}
 	}
 	return b.String() + escape(text[from:], markdownSigns, "_")
+}
+
+// findLinkLike returns the start and the end of each match of linkLike. That pattern is slow, so it sees only the words
+// that have one of its signs.
+func findLinkLike(text string) (all [][2]int) {
+	start := 0
+	for word := range strings.SplitAfterSeq(text, " ") {
+		if strings.ContainsAny(word, ":.@#-") {
+			for _, at := range linkLike.FindAllStringIndex(word, -1) {
+				all = append(all, [2]int{start + at[0], start + at[1]})
+			}
+		}
+		start += len(word)
+	}
+	return all
 }
 
 // MarkdownCode returns a code span for a text without backticks.

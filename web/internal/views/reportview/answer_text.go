@@ -8,7 +8,6 @@ import (
 	"interleave/engine/answer"
 	"interleave/engine/explore/rollout"
 	"interleave/engine/export/wiki"
-	"interleave/engine/report/compared"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict/patch"
 	"interleave/web/internal/page"
@@ -245,7 +244,7 @@ func (a reportAnswer) describeMethod() string {
 		return "All of this comes from an executable model. " + a.caveat()
 	}
 	says := "The table comes from an executable model. Unless marked, each other result is also from a run on " + build + ". "
-	if parts, _, _ := strings.Cut(compared.Parse(a.Scenario.Compared).NoteText("Real")+" ", ". "); parts != " " {
+	if parts, _, _ := strings.Cut(a.comparison.NoteText("Real")+" ", ". "); parts != " " {
 		says += "Real: " + strings.TrimSpace(parts) + ". "
 	}
 	return says + a.caveat()

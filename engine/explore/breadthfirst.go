@@ -26,6 +26,8 @@ type breadthFirst struct {
 	levelEnd     int // the first state after the current level
 	depth        int // the depth of the last level that has states
 
+	expandedCounts []engine.Count // total.Properties for the expanded states alone, once a limit has stopped the search
+
 	progress func(Progress)
 	names    []engine.Verdict // the properties that a progress report may name as violated
 	began    time.Time

@@ -43,6 +43,9 @@ type VersionResult struct {
 // boxes with equal results have equal conclusions.
 func (a *Result) InEachVersion(asksEnding bool) *VersionResults {
 	g, isOpen := a.newVersionResults(boxSetups(a.At.Setup), asksEnding)
+	if !g.GivesEndings && !isOpen {
+		g.prepareOutlooks()
+	}
 	g.fill(isOpen)
 	g.shareLargerSearch()
 	for i := range g.Versions {
@@ -111,6 +114,20 @@ func (a *Result) newVersionResults(setups []engine.Setup, givesEndings bool) (g 
 		consider(unpatched)
 	}
 	return g, isOpen
+}
+
+// prepareOutlooks tells the source which searches the boxes are about to ask for. A panic of the model is left to fill,
+// which meets it again and knows whose box it belongs to.
+func (g *VersionResults) prepareOutlooks() {
+	_ = engine.Contain(func() {
+		var queries []OutlookQuery
+		for _, b := range g.Versions {
+			if b.Of != nil && b.Of.hasOutlook() {
+				queries = append(queries, b.Of.outlookQuery())
+			}
+		}
+		g.of.source.Prepare(queries)
+	})
 }
 
 // fill gives each box its ending or its outlook, as g.GivesEndings says. If isOpen is set and the

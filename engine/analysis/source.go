@@ -20,6 +20,8 @@ type Source interface {
 	Decide(*ExtendedRun) *ExtendedRun
 	// LookAhead returns the result of [OutlookQuery.Search], or nil if it does not search now.
 	LookAhead(OutlookQuery) *OutlookResult
+	// Prepare says that LookAhead is about to be called with each query, so that they can be searched side by side.
+	Prepare([]OutlookQuery)
 	// Searched returns the result of an earlier search of a whole setup, if there is one. It starts none.
 	Searched(engine.Setup) (explore.Result, bool)
 }
@@ -55,6 +57,7 @@ func (replayingSource) Extend(setup engine.Setup, schedule engine.Schedule) *Ext
 }
 func (replayingSource) Decide(f *ExtendedRun) *ExtendedRun    { return f }
 func (replayingSource) LookAhead(OutlookQuery) *OutlookResult { return nil }
+func (replayingSource) Prepare([]OutlookQuery)                {}
 func (replayingSource) Searched(setup engine.Setup) (explore.Result, bool) {
 	return results.FindInTable(setup)
 }
@@ -119,3 +122,4 @@ func (s noOutlooks) Decide(f *ExtendedRun) *ExtendedRun {
 }
 
 func (noOutlooks) LookAhead(OutlookQuery) *OutlookResult { return nil }
+func (noOutlooks) Prepare([]OutlookQuery)                {}

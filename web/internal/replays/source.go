@@ -65,5 +65,12 @@ func (s *Source) LookAhead(l analysis.OutlookQuery) (seen *analysis.OutlookResul
 	return seen
 }
 
+// Prepare implements [analysis.Source].
+func (s *Source) Prepare(queries []analysis.OutlookQuery) {
+	if s.maySearch() {
+		s.err = s.cache.outlooks.FillTwo(s.ctx, s.mode, queries, analysis.OutlookQuery.Search)
+	}
+}
+
 // Searched implements [analysis.Source].
 func (s *Source) Searched(setup engine.Setup) (explore.Result, bool) { return s.cache.Searched(setup) }

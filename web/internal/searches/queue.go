@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
+	"runtime"
 	"runtime/debug"
 	"slices"
 	"sync"
@@ -67,6 +68,8 @@ type Queue struct {
 	waiting   []*queuedJob       // in the order of their turns
 	running   []netip.Prefix     // the visitor of each slot that is taken
 	finished  int
+	cores     int                // of the processor
+	endLoan   context.CancelFunc // stops the search that has borrowed a slot; nil if there is none
 }
 
 // queuedJob is one search and its callers. The queue's mutex guards its fields until done is closed.
@@ -95,7 +98,7 @@ func NewQueue() *Queue {
 
 // NewLimitedQueue is like [NewQueue], with other limits.
 func NewLimitedQueue(limits Limits) *Queue {
-	q := &Queue{limits: limits, jobs: map[any]*queuedJob{}}
+	q := &Queue{limits: limits, jobs: map[any]*queuedJob{}, cores: runtime.GOMAXPROCS(0)}
 	q.ctx, q.cancel = context.WithCancel(context.Background())
 	q.closed = q.ctx.Done()
 	q.slotFreed.L = &q.mu
@@ -251,11 +254,34 @@ func (q *Queue) startJob(j *queuedJob, visitor netip.Prefix) {
 	ctx, stop := context.WithCancel(context.WithValue(WithVisitor(q.ctx, visitor), slotKey{}, q))
 	j.stop = stop
 	q.running = append(q.running, visitor)
+	if q.endLoan != nil && !q.hasIdleCore() {
+		q.endLoan()
+	}
 	go func() {
 		j.run(ctx)
 		stop()
 		q.finishJob(j, visitor)
 	}()
+}
+
+// hasIdleCore reports whether the jobs leave both a slot and a core unused. A browser has only one core.
+func (q *Queue) hasIdleCore() bool { return len(q.running) < min(q.limits.Running, q.cores) }
+
+// borrowSlot calls search in a slot that no job uses, or does nothing if there is none. ctx is that of a running job. A
+// visitor may not hold up others, so the context of search ends as soon as another job needs the slot.
+func (q *Queue) borrowSlot(ctx context.Context, search func(context.Context)) {
+	ctx, endLoan := context.WithCancel(ctx)
+	defer endLoan()
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if q.endLoan != nil || !q.hasIdleCore() {
+		return
+	}
+	q.endLoan = endLoan
+	q.mu.Unlock()
+	search(ctx)
+	q.mu.Lock()
+	q.endLoan = nil
 }
 
 // finishJob frees the slot of a job. The visitor's other jobs go behind those of everybody else.

@@ -3,7 +3,10 @@ package searches
 import (
 	"container/list"
 	"context"
+	"slices"
 	"sync"
+
+	"interleave/engine"
 )
 
 // QueueCache holds the most recently used results of one kind of search. It is safe for concurrent use.
@@ -64,6 +67,33 @@ func (c *QueueCache[K, V]) Get(ctx context.Context, mode Mode, key K, search fun
 		}
 		return value, err
 	})
+}
+
+// FillTwo searches side by side for the first two keys that have no cached result, as one job. The second search runs
+// only while a core is idle. So a caller must still [QueueCache.Get] each result.
+func (c *QueueCache[K, V]) FillTwo(ctx context.Context, mode Mode, keys []K, search func(K, context.Context) (V, error)) error {
+	missing := slices.DeleteFunc(slices.Clone(keys), func(key K) bool {
+		_, ok := c.Peek(key)
+		return ok
+	})
+	if len(missing) < 2 {
+		return nil
+	}
+	get := func(ctx context.Context, key K) (V, error) {
+		return c.Get(ctx, mode, key, func(ctx context.Context) (V, error) { return search(key, ctx) })
+	}
+	job := [2]cacheKey[K, V]{{c, missing[0]}, {c, missing[1]}}
+	_, err := Do(ctx, c.queue, mode, job, func(ctx context.Context) (V, error) {
+		var second sync.WaitGroup
+		defer second.Wait()
+		second.Go(func() {
+			c.queue.borrowSlot(ctx, func(ctx context.Context) {
+				_ = engine.Contain(func() { _, _ = get(ctx, missing[1]) }) // the caller's Get meets an error or a panic again
+			})
+		})
+		return get(ctx, missing[0])
+	})
+	return err
 }
 
 func (c *QueueCache[K, V]) add(key K, value V) {

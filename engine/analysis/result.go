@@ -120,11 +120,9 @@ func (a *Result) shownStep() int { return min(a.At.Step+a.At.Tail, a.Extended.Tr
 func (a *Result) Run() *Run {
 	if a.run == nil {
 		a.run = ReplayWith(a.source.Replay, a.At)
-		if f := a.Extended; f != nil && f.hasRemedies() {
-			f.excuseWaits(a.run)
-		}
-		if a.Extended != nil {
-			a.Extended.applyExemptions(a.run)
+		if f := a.Extended; f != nil {
+			f.excuseStops(a.run)
+			f.applyExemptions(a.run)
 		}
 	}
 	return a.run

@@ -32,6 +32,7 @@ const (
 	failsLabel        = "fails"
 	otherBugLabel     = "a different bug remains"
 	inconclusiveLabel = "inconclusive"
+	defectLabel       = "no failure, but a defect"
 
 	RecoversLabel  = "fails, then recovers"
 	noFailureLabel = "no failure in this run"
@@ -68,16 +69,19 @@ func decide(b Box) (Kind, analysis.Sign, string) {
 		return Inconclusive, analysis.NoSign, "no failure so far"
 
 	case c.Caveat == analysis.LatentDefect:
-		return Defect, analysis.Warning, "no failure, but a defect"
+		return Defect, analysis.Warning, defectLabel
 
 	case b.Outcome == analysis.Dormant: // in an outlook, ▲ would mean that some interleaving fails
-		return Defect, analysis.NoSign, "no failure, but a defect"
+		return Defect, analysis.NoSign, defectLabel
 
 	case b.Objection.Kind == AnotherRunFails:
 		return Lucky, analysis.Warning, LuckyLabel
 
 	case !b.showsCure(), b.Objection.Kind != NoObjection:
 		return Passes, analysis.NoSign, passingLabel(b)
+
+	case b.violatesProperty(): // the defect is gone in the end, or a bound of 0 keeps it from causing a failure
+		return Defect, analysis.NoSign, defectLabel
 	}
 	return Safe, analysis.Good, passingLabel(b)
 }
@@ -108,6 +112,16 @@ func (b Box) isInconclusive() bool {
 func (b Box) isCutByBound() bool {
 	c := b.Conclusion
 	return c.Kind == analysis.RunPasses && c.Caveat == analysis.BoundReached && c.Achieved == ""
+}
+
+// violatesProperty reports whether a step that the box judges violates a required property. An ending also judges the
+// tail.
+func (b Box) violatesProperty() bool {
+	if b.Of == nil {
+		return false
+	}
+	isEnding := b.Outlook == nil
+	return isEnding && b.Of.Extended.Marks.Dormant >= 0 || b.Of.Run().Status() == analysis.Violated
 }
 
 // showsCure reports whether the run alone would earn ✓. Versions other than the patch must also be free of an

@@ -70,7 +70,8 @@ func looksLikeCure(b Box, unpatched analysis.VersionResult) bool {
 	case analysis.RunFails, analysis.TailFails, analysis.CanFail:
 		kind, _, _ := decide(b)
 		isUpToBound := b.Outlook != nil && b.Conclusion.Caveat != 0 && b.Conclusion.Caveat != analysis.VersionRejected
-		return kind == Safe || kind == Passes && !isUpToBound
+		wouldBeSafe := kind == Defect && b.showsCure()
+		return kind == Safe || wouldBeSafe || kind == Passes && !isUpToBound
 	case analysis.CannotFail:
 		return false
 	}

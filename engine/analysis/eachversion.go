@@ -57,7 +57,8 @@ func (a *Result) InEachVersion(asksEnding bool) *VersionResults {
 }
 
 // ownOutlook returns the outlook of a box, without the caveats that are not caused by the box's version. For example,
-// a run waits for a crashed node in every version, so the box does not mention that wait.
+// a run waits for a crashed node in every version, so the box does not mention that wait. But a box with a caveat
+// claims only that this run has no failure, and so must say that the run has not ended.
 func (b VersionResult) ownOutlook() Ending {
 	a := b.Of
 	o := b.Outlook
@@ -80,7 +81,8 @@ func (b VersionResult) ownOutlook() Ending {
 		}
 	}
 	e := a.outlookAsEnding(o)
-	if !isOwnWait {
+	speaksOfThisRun := e.Conclusion.Caveat != 0 && e.Conclusion.Caveat != Stalls
+	if !isOwnWait && !speaksOfThisRun {
 		e.Conclusion.WaitsFor = ""
 	}
 	if caveat := e.Conclusion.Caveat; needsSetting && (caveat == HaltedNow || caveat == HaltsInTheEnd) {

@@ -106,6 +106,9 @@ func (r Reason) expandPlaceholders(text string, names Names) string {
 	var b strings.Builder
 	for {
 		open := strings.IndexByte(text, '{')
+		if open < 0 && b.Len() == 0 {
+			return text
+		}
 		if open < 0 {
 			b.WriteString(text)
 			return b.String()

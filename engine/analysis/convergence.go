@@ -1,6 +1,9 @@
 package analysis
 
-import "interleave/engine/internal/replicas"
+import (
+	"interleave/engine"
+	"interleave/engine/internal/replicas"
+)
 
 // Replicas returns the comparison of the replicas at each step. It is made at the first call.
 func (f *ExtendedRun) Replicas() *replicas.Run {
@@ -18,6 +21,18 @@ func (f *ExtendedRun) newComparison() *replicas.Run {
 		}
 	}
 	return replicas.OfTrace(f.Setup.Scenario(), f.Trace, recovered...)
+}
+
+// EndsDiverged reports whether the replicas have diverged at the end of the tail, as [ExtendedRun.Replicas] tells. ok is
+// false if the model does not say what they hold.
+func (f *ExtendedRun) EndsDiverged() (hasDiverged, ok bool) {
+	last := f.Trace.Len()
+	ends := engine.Trace{Machine: f.Trace.Machine, Steps: []engine.Step{f.Trace.Steps[0], f.Trace.Steps[last]}}
+	// Only replicas that differ in the end need a drawing of every step, which tells lag from divergence.
+	if quick := replicas.OfTrace(f.Setup.Scenario(), ends); quick.At(1).Relation().Agrees() {
+		return false, quick.HasData()
+	}
+	return f.Replicas().At(last).Relation() == replicas.Diverged, f.Replicas().HasData()
 }
 
 // Convergence returns the step at which pages announce that the replicas have converged, or -1. It is -1 unless the

@@ -2,6 +2,7 @@ package analysis
 
 import (
 	"context"
+	"slices"
 	"sync"
 
 	"interleave/engine"
@@ -31,7 +32,7 @@ type Source interface {
 func Searching(ctx context.Context) Source { return searchingSource{ctx: ctx} }
 
 // Replaying returns a source that never searches. Its results stay pending where they need a search.
-// It reuses the machines that it has built, so use one source for several runs of a scenario.
+// It reuses the machines that it has built and its last runs, so use one source for several runs of a scenario.
 func Replaying() Source { return &reusingSource{machines: map[engine.Setup]engine.Machine{}} }
 
 // DecidingEnds is like [Replaying], but searches whether a failure in the tail of a run is inevitable. It leaves out the
@@ -62,22 +63,54 @@ func (replayingSource) Searched(setup engine.Setup) (explore.Result, bool) {
 	return results.FindInTable(setup)
 }
 
-// maxReusedMachines is more than the presets of a report need.
-const maxReusedMachines = 64
+const (
+	maxReusedMachines = 64 // more than the presets of a report need
+	maxReusedRuns     = 4  // one run in each version: callers ask several questions about a run, and then go on to the next
+)
 
 // A reusingSource is a replayingSource that keeps its machines. Building one costs more than most replays.
 type reusingSource struct {
 	replayingSource
 	mu       sync.Mutex
 	machines map[engine.Setup]engine.Machine
+	runs     []reusedRun // the newest first
+}
+
+type reusedRun struct {
+	setup    engine.Setup
+	schedule engine.Schedule
+	trace    engine.Trace
+	extend   func() *ExtendedRun
 }
 
 func (s *reusingSource) Replay(setup engine.Setup, schedule engine.Schedule) engine.Trace {
-	return engine.Replay(s.machineOf(setup), schedule)
+	return s.runOf(setup, schedule).trace
 }
 
 func (s *reusingSource) Extend(setup engine.Setup, schedule engine.Schedule) *ExtendedRun {
-	return Extend(s.Replay, setup, schedule)
+	if setup.Scenario().FromFile() {
+		return nil
+	}
+	return s.runOf(setup, schedule).extend()
+}
+
+func (s *reusingSource) runOf(setup engine.Setup, schedule engine.Schedule) reusedRun {
+	s.mu.Lock()
+	known := s.runs
+	s.mu.Unlock()
+	for _, run := range known {
+		if run.setup == setup && slices.Equal(run.schedule, schedule) {
+			return run
+		}
+	}
+	run := reusedRun{setup: setup, schedule: slices.Clone(schedule), trace: engine.Replay(s.machineOf(setup), schedule)}
+	run.extend = sync.OnceValue(func() *ExtendedRun { return Extend(s.Replay, setup, run.schedule) })
+	if len(schedule) > 0 { // an empty run is cheap, and would only push a long one out
+		s.mu.Lock()
+		s.runs = slices.Concat([]reusedRun{run}, s.runs[:min(len(s.runs), maxReusedRuns-1)])
+		s.mu.Unlock()
+	}
+	return run
 }
 
 func (s *reusingSource) machineOf(setup engine.Setup) engine.Machine {

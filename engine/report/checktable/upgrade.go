@@ -9,7 +9,6 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/explore"
 	"interleave/engine/explore/rollout"
-	"interleave/engine/internal/replicas"
 	"interleave/engine/report/fix"
 )
 
@@ -154,8 +153,8 @@ func (t *Table) runToRest(row rollout.Row, base engine.Setup, events engine.Sche
 	}
 	last := run.Trace.Len()
 	at.Tail = last - run.Own
-	if run.Replicas().HasData() {
-		return at, run.Replicas().At(last).Relation() == replicas.Diverged
+	if hasDiverged, ok := run.EndsDiverged(); ok {
+		return at, hasDiverged
 	}
 	return at, run.Stop == analysis.AtRest && run.Trace.ReplicasDiffer(last) // in a loop, a replica may only lag
 }

@@ -109,3 +109,33 @@ func TestTimelineStandsStill(t *testing.T) {
 		}
 	}
 }
+
+// A drag has one entry in the history, even if its drop swaps two events or is refused.
+func TestDragHasOneEntryInTheHistory(t *testing.T) {
+	t.Parallel()
+	base := common(t)
+	tb := newTab(t, scriptOn)
+	tb.size(1280, 800)
+	for _, drag := range []struct {
+		name, run   string
+		event, near int
+		dropped     string
+	}{
+		{name: "a swap", run: "/s/hdds-16810?p=report", event: 9, near: 4, dropped: "/s/hdds-16810?k=4&p=report&i=9"},
+		{name: "a refusal", run: divergence, event: 26, near: 14, dropped: "/s/hdds-17458?k=26&p=report&i=14"},
+	} {
+		openLive(tb, base+drag.run)
+		from := tb.middleOf(fmt.Sprintf(`.key-event[data-step="%d"]`, drag.event))
+		aim := tb.middleOf(fmt.Sprintf(`.key-event[data-step="%d"]`, drag.near))[0]
+		act := func(phase int, x float64) {
+			tb.step("drag to "+drag.name, func(ctx context.Context) error { return useMouse(ctx, phase, x, from[1]) })
+		}
+		act(pointerDown, from[0])
+		act(pointerMoves, aim)
+		tb.wait("#moved-event")
+		act(pointerUp, aim)
+		tb.awaitsAddress(base + drag.dropped)
+		tb.back()
+		want(t, "the address after "+drag.name+" and Back", tb.location(), base+drag.run)
+	}
+}

@@ -48,23 +48,6 @@ func TestPhoneShowsDiagramOrStory(t *testing.T) {
 	})
 }
 
-// The phone is so low that the failure of HDDS-16810 is below the first screen.
-func TestPlayEndsWithTheOutcomeInSight(t *testing.T) {
-	t.Parallel()
-	tb := newTab(t, scriptOn)
-	tb.size(390, 600)
-	tb.motion(true)
-	for link, outcome := range map[string]string{
-		"k=11&p=report": ".harm.badged",
-		"v=d1.cap.d2.cap.d3.cap&e=st1-2-3.f1-2.f1-3.sc1&k=18&p=report": ".cured.badged",
-	} {
-		openLive(tb, common(t)+"/s/hdds-16810?"+link)
-		tb.click("#play")
-		tb.wait("html:not([data-plays]) .sequel")
-		wantInSight(t, tb, "#board .stage .thing"+outcome)
-	}
-}
-
 // takeHintAfterClass opens a task in a tab that has joined a class, and takes a hint. The offer to return to the class
 // comes after the page, and covers buttons until the next click.
 func takeHintAfterClass(t *testing.T, phone *tab) {

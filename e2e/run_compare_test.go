@@ -136,3 +136,16 @@ func testCompareReports(t *testing.T, p portion) {
 func visible(tb *tab, selector string) bool {
 	return eval[bool](tb, "[..."+"document.querySelectorAll("+quote(selector)+")].some((e) => e.checkVisibility())")
 }
+
+// These tables are too wide to have their titles beside them, and in the smaller window too wide for one row.
+func TestCompareShowsBothWideTables(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOff)
+	for _, link := range []string{"17458?w=wait-delete-volume&p=delete-volume", "17579?w=om1.term-check&p=bound"} {
+		tb.open(common(t) + "/s/hdds-" + link)
+		tb.atEachSize([][2]int{{1280, 800}, {1280, 720}, {1366, 650}, {1440, 780}, {1100, 720}}, func([2]int) {
+			wantInSight(t, tb, ".pair > div > h2 > :first-child")
+			want(t, "whether the second run has a value in sight", countInSight(tb, ".pair > :last-child .column .thing") > 0, true)
+		})
+	}
+}

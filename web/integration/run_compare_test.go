@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/engine/address"
 	"interleave/engine/verdict"
 )
 
@@ -166,4 +167,52 @@ func TestPairShowsASharedFailureInBoth(t *testing.T) {
 			t.Errorf("the runs of %s have %v solid red values, want %v", link, got, want)
 		}
 	}
+}
+
+// Both runs have a failure that is not the report's bug. Only the patched run is named after it, since the other has
+// a worse one.
+func TestCompareSaysThatAFailureIsNotThisBug(t *testing.T) {
+	pair := parseLink(t, apply(t, "/s/hdds-16810?w=patched&p=report", "layout=suite"))
+	page := follow(t, reading(), pair.At(len(pair.Schedule)).InTail(address.MaxEvents/2).String())
+	for _, selector := range []string{".run-outcome b", ".ending [aria-hidden]"} {
+		labels := mustFind(t, page, selector).texts()
+		if strings.Contains(labels[0], notThisBug) || !strings.Contains(labels[1], notThisBug) {
+			t.Errorf("%s says %q, want %q only for the patched run", selector, labels, notThisBug)
+		}
+	}
+	if headline := headlineOf(page); strings.Count(headline, notThisBug) != 1 {
+		t.Errorf("the headline is %q, want %q once", headline, notThisBug)
+	}
+}
+
+const notThisBug = "not this bug"
+
+// With this grain, a patched peer needs an event that the ticket's run lacks.
+func TestVersionThatNeedsMoreEvents(t *testing.T) {
+	const green = ".pair .thing.patch"
+	t.Run("Apply inserts them in Compare", func(t *testing.T) {
+		const pair = "/s/hdds-16810?w=patched&p=report"
+		link := apply(t, pair, "grain=fine-2")
+		page := follow(t, reading(), link)
+		if got := find(page, ".pair > div").attrs("data-tone"); !slices.Equal(got, []string{"bad", "ok"}) {
+			t.Errorf("%s has the tones %q, want a failure and its cure", link, got)
+		}
+		mustFind(t, page, green)
+		got := parseLink(t, apply(t, link, "grain=fine")).Schedule
+		if want := parseLink(t, pair).Schedule; !slices.Equal(got, want) {
+			t.Errorf("changing the setting back gives the events %v, want %v", got, want)
+		}
+	})
+	t.Run("nothing is green without them", func(t *testing.T) {
+		page := read(t, "/s/hdds-16810?v=grain.fine-2&w=d1.cap.d2.cap.d3.cap.grain.fine-2&p=report")
+		if cells := find(page, green).texts(); cells != nil {
+			t.Errorf("the cells %q are green, want none in an inconclusive run", cells)
+		}
+	})
+	t.Run("the box says what a click does", func(t *testing.T) {
+		page := read(t, "/s/hdds-16810?v=grain.fine-2&p=report")
+		if label := find(page, "#ending-second [aria-hidden]").text(); !strings.Contains(label, "click") {
+			t.Errorf("the patched box says %q, want it to say what a click does", label)
+		}
+	})
 }

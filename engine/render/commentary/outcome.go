@@ -55,6 +55,9 @@ func (n Commentary) End() Outcome {
 	if o.Sign == analysis.Bad && recoversFromDivergence(n.extended()) {
 		o.Label = verdict.RecoversLabel
 	}
+	if box := n.ownBox(); box.Conclusion.IsOtherProblem && box.Outlook == nil {
+		o.Label += " (not this bug)" // beside a run with the bug, the version would seem to have caused it
+	}
 	return o
 }
 

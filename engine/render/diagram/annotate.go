@@ -77,7 +77,7 @@ func (a *Annotator) Annotate(s *Diagram, step int) {
 	if !a.extended.EndsWell() {
 		return
 	}
-	if a.unpatched != nil {
+	if a.unpatched != nil && !a.lacksEvents() {
 		s.patchEffects = a.patchEffectsAt(s.Scene, step)
 	}
 	if step == a.extended.Marks.Acts && s.subject == (spot{}) && s.patchEffects != nil {
@@ -91,6 +91,11 @@ func (a *Annotator) Annotate(s *Diagram, step int) {
 	if s.hasConverged || endsRightlyApart {
 		s.ticked = tickedPlaces(s.Scene)
 	}
+}
+
+// lacksEvents reports whether the patched run differs only because it skips steps. The patch has then saved nothing.
+func (a *Annotator) lacksEvents() bool {
+	return a.extended.Marks.Acts < 0 && a.extended.Ending(a.unpatched).Conclusion.Caveat == analysis.LacksEvents
 }
 
 // findPairedPlaces returns the places that show the run's failure and its cause. It looks at the run three times:

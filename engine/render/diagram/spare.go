@@ -3,6 +3,7 @@ package diagram
 import (
 	"slices"
 
+	"interleave/engine/internal/cssnumber"
 	"interleave/engine/render/textwidth"
 )
 
@@ -21,6 +22,16 @@ func (s *Diagram) FittingSpare(o Options) (ids []string) {
 		}
 	}
 	return ids
+}
+
+// RowWidth returns the value of data-width by which the style sheet decides whether the table's columns stand in one
+// row, if the diagram is rendered with o. It is "" if the diagram has no table of replicas.
+func (s *Diagram) RowWidth(o Options) string {
+	t := newRenderer(s, o).newShownTable()
+	if t == nil {
+		return ""
+	}
+	return cssnumber.Format(t.queriedWidth)
 }
 
 // addSpareColumns adds those places of [Options.Spare] to the row that make it neither too wide nor any higher. The

@@ -29,13 +29,14 @@ type Board struct {
 
 // diagramSide is the drawing of one run. In a comparison it also has a title.
 type diagramSide struct {
-	drawing templ.Component
-	signs   diagram.Signs
-	caption controls.Button // leads to this run alone
-	outcome runOutcome      // the zero value in a vote and for an opened file
-	event   string          // of the step, in the words of the story
-	status  string
-	tone    fix.Tone // of the status
+	drawing  templ.Component
+	signs    diagram.Signs
+	rowWidth string          // see [diagram.Diagram.RowWidth]; both runs have the same columns
+	caption  controls.Button // leads to this run alone
+	outcome  runOutcome      // the zero value in a vote and for an opened file
+	event    string          // of the step, in the words of the story
+	status   string
+	tone     fix.Tone // of the status
 }
 
 // nameClass returns the CSS class that gives a long name, as of mixed versions, smaller type.

@@ -64,9 +64,10 @@ func newDiagramSide(rp steprun.Pair, i int, next []Event, parting Parting, filte
 		filter(r, &drawn)
 	}
 	side := diagramSide{
-		drawing: drawn.Render(o),
-		signs:   drawn.UsedSigns(o),
-		caption: controls.Button{Label: sentences.Capitalize(r.Caption()), Link: r.OtherPairViewLink(singleRunLooks[i])},
+		drawing:  drawn.Render(o),
+		signs:    drawn.UsedSigns(o),
+		rowWidth: drawn.RowWidth(o),
+		caption:  controls.Button{Label: sentences.Capitalize(r.Caption()), Link: r.OtherPairViewLink(singleRunLooks[i])},
 	}
 	if !r.Offers(steprun.WithFuture) { // a vote is open
 		return side

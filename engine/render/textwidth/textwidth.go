@@ -70,13 +70,18 @@ func (w Em) Below() string { return w.breakpointClass("below") }
 // Wrapped returns the smallest width at which the texts together take at most the given number of lines. Each
 // text begins on a new line.
 func Wrapped(lines int, texts ...string) Em {
-	var paragraphs [][]Em
+	paragraphs := make([][]Em, 0, 2) // a cell has at most two texts
 	var width Em
+	count := 0
 	for _, text := range texts {
 		if words := wordWidths(text); words != nil {
 			paragraphs = append(paragraphs, words)
 			width = max(width, slices.Max(words))
+			count += len(words)
 		}
+	}
+	if count <= lines {
+		return width // each word can have a line of its own
 	}
 	const step = 0.25
 	mostSteps := int(Of(strings.Join(texts, " "))/step) + 1

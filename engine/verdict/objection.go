@@ -31,3 +31,9 @@ const (
 
 // mayWarn reports whether another run fails, or a pending search may still find one.
 func (o Objection) mayWarn() bool { return o.Kind == AnotherRunFails || o.Kind == SearchPending }
+
+// anotherRunFails returns the objection of a counterexample that a search has found.
+func anotherRunFails(run address.Address, risk, settings string) Objection {
+	found := address.Found(run.Setup, run.Schedule).At(run.Step)
+	return Objection{Kind: AnotherRunFails, At: found, Risk: risk, Settings: settings}
+}

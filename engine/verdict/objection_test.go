@@ -164,3 +164,16 @@ func TestWithoutOutlooksSearchesNone(t *testing.T) {
 		t.Error("no box needs an outlook either, so the test shows nothing")
 	}
 }
+
+// The page of the run that an objection names must not call it the reader's own.
+func TestFailingRunIsMarkedAsFound(t *testing.T) {
+	for name, link := range map[string]string{
+		"a search finds it": "hdds-17458?v=om2.wait&k=15&p=report",
+		"Check has it":      "hdds-17458?v=om1.wait-one.om2.wait-one&p=half-step",
+	} {
+		failing := verdict.OfEnding(analysis.Analyze(nil, parse(t, scenarios.All(), link))).Own().Objection.At
+		if !failing.Look.Found {
+			t.Errorf("%s: %s is not marked as found", name, failing)
+		}
+	}
+}

@@ -160,7 +160,7 @@ func (t *storedTable) judgeRow(row rollout.Row) storedRow {
 	judged := storedRow{setups: row.Setups}
 	for _, f := range slices.Backward(cell.Failures) { // the last is the most serious
 		if f.Run.Scenario != nil && t.passesWithPatch(f.Run) {
-			judged.objection = Objection{Kind: AnotherRunFails, At: f.Run, Risk: f.Risk, Settings: f.Settings}
+			judged.objection = anotherRunFails(f.Run, f.Risk, f.Settings)
 			return judged
 		}
 	}

@@ -130,7 +130,7 @@ func (t *storedTable) searchSetup(run *analysis.Result) Objection {
 	if !t.passesWithPatch(counterexample) {
 		return Objection{Kind: FailsInSettings}
 	}
-	return Objection{Kind: AnotherRunFails, At: counterexample, Risk: box.Conclusion.Detail}
+	return anotherRunFails(counterexample, box.Conclusion.Detail, "")
 }
 
 // searchRow searches the setups of a row that has no stored result, and returns the first objection. As on Check, a

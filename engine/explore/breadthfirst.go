@@ -48,6 +48,14 @@ func newBreadthFirst(space engine.Space, threads, properties int, progress func(
 	return b
 }
 
+type idleCoreKey struct{}
+
+// WithIdleCore returns a context whose searches take one more thread for each level that begins while isIdle returns true.
+// That changes no result.
+func WithIdleCore(ctx context.Context, isIdle func() bool) context.Context {
+	return context.WithValue(ctx, idleCoreKey{}, isIdle)
+}
+
 // expandLevel computes the successors of the states numbered first to end-1. It returns false if
 // ctx ends, or the limit on states or memory is reached, before it is done.
 func (b *breadthFirst) expandLevel(ctx context.Context, first, end int) bool {
@@ -55,7 +63,11 @@ func (b *breadthFirst) expandLevel(ctx context.Context, first, end int) bool {
 	b.levelSize = end - first
 	b.levelEnd = end
 	l := level{search: b, next: first, end: end}
-	l.expand(ctx, b.threads)
+	threads := b.threads
+	if isIdle, ok := ctx.Value(idleCoreKey{}).(func() bool); ok && isIdle() {
+		threads++
+	}
+	l.expand(ctx, threads)
 	return b.space.Expanded() == end
 }
 

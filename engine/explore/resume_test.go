@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/scenarios/hdds16810"
 )
 
 const squareSide = 50
@@ -63,5 +64,30 @@ func TestFindFailureGoesOnAtEachLimit(t *testing.T) {
 				t.Errorf("row %d, after a limit of %d states: %d events were taken, want about %d", failingRow, limit, effects, least)
 			}
 		}
+	}
+}
+
+// The second thread comes and goes between the levels, which are wide enough for both.
+func TestIdleCoreChangesNoResult(t *testing.T) {
+	setup, _, err := hdds16810.Scenario().Preset(engine.ReportPresetName)
+	if err != nil {
+		t.Fatal(err)
+	}
+	m := setup.Machine()
+	q := explore.FailureQuery{From: m.Start(), MaxStates: 8_000}
+	for i, v := range m.Check(q.From) {
+		if v.Kind != engine.KindReachable && v.Outcome != engine.Broken {
+			q.Properties = append(q.Properties, i)
+		}
+	}
+	want, _ := explore.FindFailure(t.Context(), m, q)
+	levels := 0
+	isIdle := func() bool {
+		levels++
+		return levels%3 != 0
+	}
+	got, _ := explore.FindFailure(explore.WithIdleCore(t.Context(), isIdle), m, q)
+	if diff := cmp.Diff(want, got); diff != "" || levels == 0 {
+		t.Errorf("after %d levels (-one thread +two):\n%s", levels, diff)
 	}
 }

@@ -267,6 +267,13 @@ func (q *Queue) startJob(j *queuedJob, visitor netip.Prefix) {
 // hasIdleCore reports whether the jobs leave both a slot and a core unused. A browser has only one core.
 func (q *Queue) hasIdleCore() bool { return len(q.running) < min(q.limits.Running, q.cores) }
 
+// canLendCore reports whether a core is idle, and no search has borrowed it.
+func (q *Queue) canLendCore() bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return q.endLoan == nil && q.hasIdleCore()
+}
+
 // borrowSlot calls search in a slot that no job uses, or does nothing if there is none. ctx is that of a running job. A
 // visitor may not hold up others, so the context of search ends as soon as another job needs the slot.
 func (q *Queue) borrowSlot(ctx context.Context, search func(context.Context)) {

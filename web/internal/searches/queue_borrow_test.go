@@ -85,3 +85,20 @@ func TestBothSearchesStopWithTheirCaller(t *testing.T) {
 		b.wantCached("b", false)
 	})
 }
+
+func TestCoreIsLentOnlyOnce(t *testing.T) {
+	withBench(t, func(b *bench) {
+		want := func(when string, want bool) {
+			b.Helper()
+			if got := b.queue.canLendCore(); got != want {
+				b.Errorf("%s, a search may take a second thread: %t, want %t", when, got, want)
+			}
+		}
+		b.fill(2, "a", "b")
+		want("beside the second search", false)
+		b.end("b")
+		want("after the second search", true)
+		b.ask(2, Wait, "other")
+		want("beside another visitor", false)
+	})
+}

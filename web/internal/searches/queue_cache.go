@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"interleave/engine"
+	"interleave/engine/explore"
 )
 
 // QueueCache holds the most recently used results of one kind of search. It is safe for concurrent use.
@@ -58,7 +59,7 @@ func (c *QueueCache[K, V]) Get(ctx context.Context, mode Mode, key K, search fun
 		if value, ok := c.Peek(key); ok { // an equal search has ended meanwhile
 			return value, nil
 		}
-		value, err := search(ctx)
+		value, err := search(explore.WithIdleCore(ctx, c.queue.canLendCore))
 		if err == nil {
 			err = ctx.Err()
 		}

@@ -69,7 +69,7 @@ func TestFindFailureGoesOnAtEachLimit(t *testing.T) {
 
 // The second thread comes and goes between the levels, which are wide enough for both.
 func TestIdleCoreChangesNoResult(t *testing.T) {
-	setup, _, err := hdds16810.Scenario().Preset(engine.ReportPresetName)
+	setup, err := hdds16810.Scenario().Setup("damage=on")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -49,13 +49,16 @@ type extent struct {
 // holding returns e, enlarged so that the given places fit. They are the places of column c in one state.
 // [measuresSame] must compare each field that it reads.
 func (e extent) holding(c *column, places []scene.Place) extent {
-	for _, p := range places {
+	for n, p := range places {
 		if p.Hint != c.fixedHint() && c.Shape == scene.Slots && !c.isSingleValue() && findHintedSlot(p) < 0 {
 			e.ownHint = max(e.ownHint, textwidth.Of(p.Hint))
 		}
 		for i, item := range p.Items {
 			e.longestName = max(e.longestName, tightSetting*textwidth.Of(item.Sub))
 			e.longestWord = max(e.longestWord, longestWordWidth(item))
+			if n > 0 && i < len(places[0].Items) && places[0].Items[i].Sub == item.Sub {
+				continue // the first replica has the same head
+			}
 			for d := range e.head {
 				e.head[d] = max(e.head[d], c.headWidth(p, i, density(d)))
 			}

@@ -125,16 +125,20 @@ func (t *Table) findDivergence(u rollout.Upgrade) (none address.Address) {
 		return none
 	}
 	base, _ := compare.WithRole(setup, engine.SetupUnpatched)
-	for _, row := range []rollout.Row{u.Sets[0], u.Complete()} {
-		if end, hasDiverged := t.runToRest(row, base, events); hasDiverged || end.Scenario == nil {
-			return none
-		}
+	agrees := func(row rollout.Row) bool {
+		end, hasDiverged := t.runToRest(row, base, events)
+		return !hasDiverged && end.Scenario != nil
 	}
 	for _, row := range u.Partial() {
-		if end, hasDiverged := t.runToRest(row, base, events); hasDiverged {
-			end.Preset = engine.ReportPresetName // it has the events of that run, and so gets its title
-			return end
+		end, hasDiverged := t.runToRest(row, base, events)
+		if !hasDiverged {
+			continue
 		}
+		if !agrees(u.Sets[0]) || !agrees(u.Complete()) {
+			return none
+		}
+		end.Preset = engine.ReportPresetName // it has the events of that run, and so gets its title
+		return end
 	}
 	return none
 }

@@ -140,6 +140,9 @@ func describeBox(box verdict.Box, from string) string {
 		}
 		sentence += conjunction + "another run fails"
 	}
+	if box.Kind == verdict.Defect && c.Caveat != analysis.LatentDefect {
+		sentence += ", but this run has a latent defect"
+	}
 	if c.Kind != analysis.CannotFail {
 		return sentence
 	}

@@ -13,6 +13,8 @@ var judging = []string{"Extend", "Why", "Continue"}
 var mayJudge = map[string]string{
 	"web/internal/replays/extendedruns.go Extend":            "it caches the extended runs behind results",
 	"web/internal/replays/replays.go Extend":                 "it calls the function of package faults, which judges nothing",
+	"engine/continuation/bound.go Extend":                    "it only tests whether another bound changes a replica",
+	"engine/continuation/followup.go Extend":                 "it only tests whether a follow-up helps, and the page that it links to prints the verdict",
 	"engine/enginetest/ending.go Why":                        "the lint calls each function of a scenario",
 	"engine/verdict/patch/replay.go Continue":                "it only builds a link to where a run comes to rest",
 	"engine/verdict/patch/runs.go Continue":                  "it only builds a link to where a run comes to rest",

@@ -83,7 +83,7 @@ func TestNoticeOfAnAllowedEvent(t *testing.T) {
 }
 
 func TestLiveButtonsDoNotStandBesideADeadEnd(t *testing.T) {
-	const link = "/s/hdds-16810?k=34&p=limit"
+	const link = "/s/hdds-16810?e=st1-2-3.st2-1-3.f1-2.f1-3.f2-1.rp2-1-0.rp2-1-1.ra2.wt2.sc1.st1-2-3.f1-2.f1-3.f2-3.sc1.sc2.st1-2-3.st2-1-3.f1-2.f1-3.f2-1.f2-3.sc1.sc2.st2-1-3.f2-1.f2-3.sc2&p=never"
 	if got := headlineOf(readSettled(t, link)); !strings.HasSuffix(got, "Nothing more happens by itself") {
 		t.Errorf("%s has the headline %q, want a standstill", link, got)
 	}

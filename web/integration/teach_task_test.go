@@ -102,8 +102,8 @@ func TestOtherRunsOfferATaskThatTheyWin(t *testing.T) {
 			label: "Try it yourself", want: "17458/challenge/try-it-yourself",
 		},
 		{
-			name: "another story", run: "16810?p=patched-b",
-			label: "Start your own run", want: "16810?v=d1-start.4.d3-start.1.failures.2",
+			name: "another story", run: "16810?p=converges",
+			label: "Start your own run", want: "16810?v=layout.suite.d1-start.4.failures.2",
 		},
 	} {
 		page := readAtEnd(t, "/s/hdds-"+c.run)

@@ -21,7 +21,7 @@ var pointKeys = []string{
 func checkSyntax(s *engine.Scenario, point answer.Statement) error {
 	isPoint := point.IsAboutFailure() || point.Topic == answer.Reproduced || point.Topic == answer.Fixes
 	if !isPoint || point.Says == "" && !point.IsImplied {
-		return errors.New("a point begins with reproduced:, fixes:, leaves:, worsens: or finds:")
+		return errors.New("a point begins with reproduced:, fixes:, leaves:, worsens: or finds: and then its words")
 	}
 	if line := point.UnknownLine(pointKeys...); line != "" {
 		return fmt.Errorf("%q begins with none of %s", line, strings.Join(pointKeys, ", "))

@@ -237,7 +237,7 @@ type auditCache = atomic.Pointer[Panic]
 // attachAuditCache makes m share the scenario's record of a failed [Audit] with its other machines,
 // and returns m. It does nothing for an opened file, or before [Scenario.Ready].
 func (s *Scenario) attachAuditCache(m Machine) Machine {
-	if c, ok := m.(interface{ setAuditCache(*auditCache) }); ok && s.ready != nil && s.Origin == OriginModel {
+	if c, ok := m.(interface{ setAuditCache(*auditCache) }); ok && s.ready != nil && !s.FromFile() {
 		c.setAuditCache(&s.ready.auditCache)
 	}
 	return m

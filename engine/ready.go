@@ -37,7 +37,6 @@ type parsedRun struct {
 func (s Scenario) Ready() (*Scenario, error) {
 	defaults := s.findDraftDefaults()
 	s.ready = nil // s may be a copy of another prepared scenario
-	s.Origin = s.inferOrigin()
 	if s.URL == "" {
 		s.URL = s.System.issueURL(s.Issue)
 	}
@@ -148,7 +147,7 @@ func (s *Scenario) prepare() error {
 	if err := s.checkInitialState(m); err != nil {
 		return errors.Join(err, s.parseSetups())
 	}
-	if s.Draft && s.Origin == OriginModel {
+	if s.Draft && !s.FromFile() {
 		auditDraft(m)
 	}
 	if c, ok := m.(interface{ components() []Component }); ok && len(s.Components) == 0 {
@@ -194,7 +193,7 @@ func (s *Scenario) parseClaims() (err error) {
 // required field, one of its functions panics, or two panels of one kind have different rows.
 func (s *Scenario) checkInitialState(m Machine) error {
 	var errs []error
-	if c, ok := m.(interface{ describeMissingFields() []string }); ok && s.Origin == OriginModel {
+	if c, ok := m.(interface{ describeMissingFields() []string }); ok && !s.FromFile() {
 		for _, missing := range c.describeMissingFields() {
 			errs = append(errs, fmt.Errorf("%s: %s", s.ID, missing))
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/recording"
 )
 
 // Fault says why an address cannot be read. Its text is one sentence that says what to change.
@@ -136,7 +137,7 @@ func (a *Address) applyChoices(part string, base engine.Setup, choices string) (
 	var pairs []engine.Assignment
 	for i := 0; i < len(words); i += 2 {
 		pair := engine.Assignment{Key: words[i], Choice: words[i+1]}
-		if a.Scenario.Reread {
+		if recording.Of(a.Scenario).Reread {
 			if _, err := base.With(pair); err != nil {
 				continue // the earlier reading of the file had other variables
 			}

@@ -5,12 +5,13 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/recording"
 )
 
 // traceWithCheckerFinding returns trace with one more verdict at each step, for the violation that
 // an external model checker reported with a state graph. Without one, trace is unchanged.
 func traceWithCheckerFinding(setup engine.Setup, trace engine.Trace) engine.Trace {
-	if setup.Scenario().Finding == nil {
+	if recording.Of(setup.Scenario()).Finding == nil {
 		return trace
 	}
 	steps := make([]engine.Step, len(trace.Steps))
@@ -26,7 +27,7 @@ func traceWithCheckerFinding(setup engine.Setup, trace engine.Trace) engine.Trac
 // unchanged.
 func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engine.Step {
 	step := trace.Steps[n]
-	finding := setup.Scenario().Finding
+	finding := recording.Of(setup.Scenario()).Finding
 	if finding == nil {
 		return step
 	}
@@ -48,7 +49,7 @@ func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engin
 // isCheckerFindingAt reports whether the violation that an external model checker reported lies
 // at step n of trace. The scenario must have such a Finding.
 func isCheckerFindingAt(setup engine.Setup, trace engine.Trace, n int) bool {
-	property := setup.Scenario().Finding.Property
+	property := recording.Of(setup.Scenario()).Finding.Property
 	if property == "" {
 		return n == trace.Len() && isCounterexample(setup, trace)
 	}
@@ -75,7 +76,7 @@ func isCounterexample(setup engine.Setup, trace engine.Trace) bool {
 // withoutBlame returns trace with unknown verdicts at its last step, if the file is cut. The step that violates the
 // property may be missing.
 func withoutBlame(s *engine.Scenario, trace engine.Trace) engine.Trace {
-	if !s.MayLackViolation() {
+	if !recording.Of(s).MayLackViolation() {
 		return trace
 	}
 	trace.Steps = slices.Clone(trace.Steps)

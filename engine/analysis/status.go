@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
+	"interleave/engine/recording"
 )
 
 // Status is the verdict on one whole run. It says nothing about other orders of events.
@@ -40,7 +41,7 @@ func (r *Run) Status() Status {
 // false if s comes from a file without properties, or has only properties about what must be possible.
 func IsChecked(s *engine.Scenario, t engine.Trace) bool {
 	canViolate := func(v engine.Verdict) bool { return v.Kind != engine.KindReachable }
-	return s.Origin.HasProperties() && slices.ContainsFunc(t.Steps[0].Verdicts, canViolate)
+	return recording.Of(s).Origin.HasProperties() && slices.ContainsFunc(t.Steps[0].Verdicts, canViolate)
 }
 
 // unnamedProperty is the title of the property of a trace that does not name what it violates.
@@ -54,21 +55,21 @@ func (r *Run) Summary() string {
 		} else if strings.Contains(v.Title, " ") { // unquoted, "The replicas agree" would read as the finding
 			v.Title = "the property “" + v.Title + "”"
 		}
-		if r.Setup.Scenario().MayLackViolation() {
+		if recording.Of(r.Setup.Scenario()).MayLackViolation() {
 			return fmt.Sprintf("%s at step %d or later: %s", Violated, v.Step, v.Title)
 		}
 		return fmt.Sprintf("%s at step %d: %s", Violated, v.Step, v.Title)
 	}
 	status := r.Status()
 	reason := "this setup has no property that a run could violate"
-	switch origin := r.Setup.Scenario().Origin; {
+	switch origin := recording.Of(r.Setup.Scenario()).Origin; {
 	case status == Clean:
 		reason = "this run violates no required property"
-	case origin == engine.OriginLog:
+	case origin == recording.OriginLog:
 		reason = "a log has no properties"
-	case origin == engine.OriginTrace:
+	case origin == recording.OriginTrace:
 		reason = "the file reports no violation, and has no properties to check"
-	case origin == engine.OriginGraph:
+	case origin == recording.OriginGraph:
 		reason = "a state graph has no properties"
 	}
 	return fmt.Sprintf("%s: %s", status, reason)
@@ -89,7 +90,7 @@ func onlyRequired(violated []engine.Verdict) []engine.Verdict {
 // preset is about.
 func (r *Run) ViolationAt(step int) (Violation, bool) {
 	trace := r.Trace
-	if r.Setup.Scenario().MayLackViolation() {
+	if recording.Of(r.Setup.Scenario()).MayLackViolation() {
 		trace = r.reported
 	}
 	violated := onlyRequired(trace.Breaks(step))

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/recording"
 )
 
 // Relation says how an alternative relates to the setup that it was derived from.
@@ -38,7 +39,7 @@ func Counterpart(of engine.Setup) Alternative {
 	if base := Baseline(of); base.Relation == Unpatched {
 		return base
 	}
-	if of.Scenario().Origin == engine.OriginGraph {
+	if recording.Of(of.Scenario()).Origin == recording.OriginGraph {
 		return nextGraphVersion(of)
 	}
 	return Alternative{}

@@ -12,6 +12,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/export"
+	"interleave/engine/recording"
 	"interleave/engine/value"
 )
 
@@ -58,8 +59,8 @@ func TestNoExportExceedsItsLimit(t *testing.T) {
 // countStates makes a scenario count how often it is asked for the variables of a state.
 func countStates(s *engine.Scenario) *int {
 	count := new(int)
-	variables := s.Variables
-	s.Variables = func(u engine.Setup, state engine.State) value.Value {
+	variables := recording.Of(s).Variables
+	recording.Of(s).Variables = func(u engine.Setup, state engine.State) value.Value {
 		*count++
 		return variables(u, state)
 	}

@@ -11,6 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/recording"
 	"interleave/engine/render/commentary"
 	"interleave/engine/render/timeline"
 	"interleave/engine/sentences"
@@ -23,8 +24,8 @@ type offlinePageData struct {
 	sources, facts []fact // the facts are folded
 	Versions       []version
 	At             int
-	StartName      string             // of step 0
-	Property       *engine.Definition // that an opened trace violates, or nil
+	StartName      string                // of step 0
+	Property       *recording.Definition // that an opened trace violates, or nil
 }
 
 // version is one choice of the page's switch.
@@ -61,9 +62,9 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 	p := offlinePageData{shell: newShell(r.at.Scenario, title, "offline.js"), At: r.at.Step + r.tail}
 	p.patch = Source{At: r.at, Searches: r.searches}.judgePatch()
 	p.notices = r.notices
-	p.StartName = cmp.Or(r.at.Scenario.StartName, "the start")
+	p.StartName = cmp.Or(recording.Of(r.at.Scenario).StartName, "the start")
 	if r.at.Scenario.FromFile() {
-		p.Property = r.at.Scenario.Definition
+		p.Property = recording.Of(r.at.Scenario).Definition
 	}
 	if r.extended == nil || !p.tryTo(func() { p.addStories(r) }) {
 		p.addPlainRuns(r, s.steps)

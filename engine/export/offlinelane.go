@@ -9,6 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/recording"
 	"interleave/engine/render/commentary"
 	"interleave/engine/render/diagram"
 	"interleave/engine/render/timeline"
@@ -61,7 +62,7 @@ func (o laneOptions) stepLinks(result *analysis.Result) func(n int, view engine.
 			return at.InTail(n - own)
 		case o.pair != nil:
 			return at.InTail(0).At(n)
-		case at.Scenario.Excerpts != nil:
+		case recording.Of(at.Scenario).Excerpts != nil:
 			return at.At(n)
 		case n > own:
 			return result.Extended.StepInto(at, n).Stamped(view.Digest())
@@ -131,7 +132,7 @@ func newPlainLane(t *textTable, result *analysis.Result, o laneOptions) lane {
 func newPlainEncoder(t *textTable, told commentary.Commentary, o laneOptions) *stepEncoder {
 	r := told.Result.Run()
 	trace := r.Trace
-	if excerpts := told.Result.At.Scenario.Excerpts; excerpts != nil {
+	if excerpts := recording.Of(told.Result.At.Scenario).Excerpts; excerpts != nil {
 		trace.Machine = excerpts(r.Setup)
 	}
 	frames := newFrameDrawer(told, trace)

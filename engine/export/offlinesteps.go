@@ -6,6 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/recording"
 )
 
 // A stepEncoder encodes each step of a lane as edits of the step that it has encoded before. It must begin with step 0.
@@ -59,7 +60,7 @@ func (e *stepEncoder) encode(n int) (encodedStep, laneStep) {
 
 // view returns the view of step n. In a log that is drawn in excerpts, it may lack the cells that have not changed.
 func (e *stepEncoder) view(n int) engine.View {
-	if n > 0 && e.scenario.Excerpts != nil {
+	if n > 0 && recording.Of(e.scenario).Excerpts != nil {
 		return e.trace.ChangedView(n)
 	}
 	return e.trace.View(n)

@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/recording"
 	"interleave/engine/sentences"
 )
 
@@ -90,7 +91,7 @@ func linkEvents(out *output, r *analysis.Run) *eventGraph {
 	l := eventLinker{newEventGraph(), s, t, newHostNames(s, t)}
 	needs := make([][]int, t.Len()+1)
 	sent := sendingEvents{}
-	if s.Origin != engine.OriginLog && !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return len(s.Effects.Transits) > 0 }) {
+	if recording.Of(s).Origin != recording.OriginLog && !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return len(s.Effects.Transits) > 0 }) {
 		// Only without a network: with one, a step that loses a message would seem to depend on its sender.
 		needs = findDependencies(out, t)
 	}
@@ -100,9 +101,9 @@ func linkEvents(out *output, r *analysis.Run) *eventGraph {
 		at := l.hosts.of(t.Event(n).Component)
 		needed := needs[n]
 		var ownClock bool
-		if s.Causes != nil && t.Steps[n].Happened() {
+		if recording.Of(s).Causes != nil && t.Steps[n].Happened() {
 			var causes []int
-			causes, ownClock = s.Causes(len(happened))
+			causes, ownClock = recording.Of(s).Causes(len(happened))
 			for _, cause := range causes {
 				needed = append(needed, happened[cause])
 			}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/teach/notes"
 )
 
@@ -61,7 +61,7 @@ func TestIntervalIsASet(t *testing.T) {
 	if len(run.Changes(1)) != 1 || len(run.Details(1)) != 1 || len(sceneAt(t, run, 1).Edits) != 1 {
 		t.Errorf("only turn changes, but got %v, %v and %v", run.Changes(1), run.Details(1), sceneAt(t, run, 1).Edits)
 	}
-	if tree := sceneAt(t, run, 0).Node("shared").Place("free").Tree; tree.Layout != scene.Group || len(tree.Members) != 3 {
+	if tree := sceneAt(t, run, 0).Node("shared").Place("free").Tree; tree.Layout != nested.Group || len(tree.Members) != 3 {
 		t.Errorf("1..3 is drawn as %+v, want a group of 3 members", tree)
 	}
 	if itf := exported(t, "itf", s); strings.Count(itf, "#set") != 2 {

@@ -10,17 +10,17 @@ import (
 	"pgregory.net/rapid"
 
 	"interleave/engine"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
-func lastColumns(t *testing.T, s *engine.Scenario) []scene.AlignedColumn {
+func lastColumns(t *testing.T, s *engine.Scenario) []nested.AlignedColumn {
 	t.Helper()
 	return sceneAt(t, replayed(s), len(s.Run)).Aligned
 }
 
 // outlineColumns lists columns with their slots and the shorter processes: "log≠ 1= 2≠ 3< [c]".
-func outlineColumns(columns []scene.AlignedColumn) string {
-	signs := [...]string{scene.Same: "=", scene.Shorter: "<", scene.Differs: "≠", scene.Unaligned: "?"}
+func outlineColumns(columns []nested.AlignedColumn) string {
+	signs := [...]string{nested.Same: "=", nested.Shorter: "<", nested.Differs: "≠", nested.Unaligned: "?"}
 	return repeat(len(columns), "; ", func(i int) string {
 		c := columns[i]
 		text := c.Path + signs[c.Relation]
@@ -52,11 +52,11 @@ func TestRowsMarkTheEntryThatDiffers(t *testing.T) {
 	if want := "log≠ 1= 2= 3= 4= 5= 6≠ [c]; sealed≠"; got != want {
 		t.Fatalf("got %q, want %q", got, want)
 	}
-	epoch := scene.AlignedField{Name: "epoch", Text: "2", Differs: true}
-	key := scene.AlignedField{Name: "key", Text: "kiwi", Differs: true}
-	want := scene.AlignedValue{
-		Summary: []scene.AlignedField{epoch, key},
-		Fields:  []scene.AlignedField{epoch, {Name: "kind", Text: "PutKey"}, key},
+	epoch := nested.AlignedField{Name: "epoch", Text: "2", Differs: true}
+	key := nested.AlignedField{Name: "key", Text: "kiwi", Differs: true}
+	want := nested.AlignedValue{
+		Summary: []nested.AlignedField{epoch, key},
+		Fields:  []nested.AlignedField{epoch, {Name: "kind", Text: "PutKey"}, key},
 	}
 	if got := columns[0].Rows["b"][5]; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
@@ -128,7 +128,7 @@ func TestRestOfARecordIsNotNamedLikeTheWhole(t *testing.T) {
 func TestEntryShowsItsRareFields(t *testing.T) {
 	const log = "<<[v |-> [conf |-> 1, old |-> {}]], [v |-> [conf |-> 2, old |-> {}, leave |-> TRUE]], [v |-> [put |-> 0]]>>"
 	got := lastColumns(t, openText(t, logsOf(log, "<<>>", log)))[0].Rows["a"][1].Summary
-	if want := []scene.AlignedField{{Name: "conf", Text: "2"}, {Name: "leave", Text: "TRUE"}}; !slices.Equal(got, want) {
+	if want := []nested.AlignedField{{Name: "conf", Text: "2"}, {Name: "leave", Text: "TRUE"}}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
@@ -171,14 +171,14 @@ func TestFirstDifferenceIsNeverHidden(t *testing.T) {
 			r.Fatalf("the columns are %q, want one column", outlineColumns(columns))
 		}
 		c := columns[0]
-		first := c.Slots[slices.IndexFunc(c.Slots, func(s scene.AlignedSlot) bool { return s.Relation != scene.Same })]
-		if first != (scene.AlignedSlot{Name: fmt.Sprint(len(common) + 1), Relation: scene.Differs, Essential: true}) {
+		first := c.Slots[slices.IndexFunc(c.Slots, func(s nested.AlignedSlot) bool { return s.Relation != nested.Same })]
+		if first != (nested.AlignedSlot{Name: fmt.Sprint(len(common) + 1), Relation: nested.Differs, Essential: true}) {
 			r.Fatalf("the columns are %q, want an essential first difference at entry %d", outlineColumns(columns), len(common)+1)
 		}
 		meanings := map[string]string{}
 		for node, log := range logs {
 			for at, entry := range log {
-				i := slices.IndexFunc(c.Slots, func(s scene.AlignedSlot) bool { return s.Name == fmt.Sprint(at+1) })
+				i := slices.IndexFunc(c.Slots, func(s nested.AlignedSlot) bool { return s.Name == fmt.Sprint(at+1) })
 				if i < 0 {
 					continue
 				}

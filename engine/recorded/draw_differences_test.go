@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
 // longLog returns a sequence of 40 entries.
@@ -74,7 +74,7 @@ func TestCaptionsNameEachFirstDifference(t *testing.T) {
 			}
 			columns := lastColumns(t, s)
 			for name := range strings.FieldsSeq(c.shown) {
-				if !slices.Contains(columns[0].Slots, scene.AlignedSlot{Name: name, Relation: scene.Differs, Essential: true}) {
+				if !slices.Contains(columns[0].Slots, nested.AlignedSlot{Name: name, Relation: nested.Differs, Essential: true}) {
 					t.Errorf("entry %s is not shown on all screens: %s", name, outlineColumns(columns))
 				}
 			}
@@ -97,8 +97,8 @@ func TestEachFieldShowsWhereItFirstDiffers(t *testing.T) {
 	}
 	columns := lastColumns(t, openText(t, logsOf(log("p"), "<<>>", log("q"))))
 	for f := range 5 {
-		i := slices.IndexFunc(columns[0].Slots, func(s scene.AlignedSlot) bool { return s.Name == fmt.Sprint(7*(f+1)) })
-		isField := func(shown scene.AlignedField) bool { return shown.Differs && shown.Name == fmt.Sprint("field", f) }
+		i := slices.IndexFunc(columns[0].Slots, func(s nested.AlignedSlot) bool { return s.Name == fmt.Sprint(7*(f+1)) })
+		isField := func(shown nested.AlignedField) bool { return shown.Differs && shown.Name == fmt.Sprint("field", f) }
 		if i < 0 || !slices.ContainsFunc(columns[0].Rows["b"][i].Summary, isField) {
 			t.Errorf("field%d is hidden in %s, want it shown where it first differs", f, outlineColumns(columns))
 		}

@@ -10,6 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
 func sceneAt(t *testing.T, run engine.Trace, step int) scene.Scene {
@@ -138,7 +139,7 @@ func TestSlotsFoldAndOpenAtTheChange(t *testing.T) {
 	run := replayed(opened(t, "drawn/ledger.out"))
 	for step := range run.Steps {
 		book := sceneAt(t, run, step).Node("k1").Place("book").Tree
-		if book.Layout != scene.Sequence {
+		if book.Layout != nested.Sequence {
 			t.Fatalf("step %d has the layout %v, want a sequence", step, book.Layout)
 		}
 		if len(book.Members) != step {
@@ -148,7 +149,7 @@ func TestSlotsFoldAndOpenAtTheChange(t *testing.T) {
 			t.Fatalf("step %d has %d free slots, want %d", step, book.Free, want)
 		}
 		for i, entry := range book.Members {
-			if isNew := i == step-1; !entry.Folds || entry.Open != isNew || (entry.Change == scene.Added) != isNew {
+			if isNew := i == step-1; !entry.Folds || entry.Open != isNew || (entry.Change == nested.Added) != isNew {
 				t.Errorf("step %d, entry %d is %+v, want it to fold, and to be open and added only if it is new", step, i+1, entry)
 			}
 		}
@@ -160,7 +161,7 @@ func TestChangeInALongSequenceIsShown(t *testing.T) {
 		return "Step: x = <<" + repeat(500, ", ", func(i int) string { return fmt.Sprint(i == changed) }) + ">>"
 	}
 	x := sceneAt(t, replayed(openText(t, tlcTrace(list(-1), list(250)))), 1).Nodes[0].Place("x").Tree
-	i := slices.IndexFunc(x.Members, func(m scene.Tree) bool { return m.Change == scene.Replaced })
+	i := slices.IndexFunc(x.Members, func(m nested.Tree) bool { return m.Change == nested.Replaced })
 	if i < 0 {
 		t.Fatalf("none of the %d members shown is marked as replaced, want one", len(x.Members))
 	}

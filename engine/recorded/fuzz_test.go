@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded"
+	"interleave/engine/recording"
 )
 
 // fuzzReader checks that a file is refused, or opens as a run that can be shown. A panic would
@@ -28,8 +29,8 @@ func fuzzReader(f *testing.F, seeds ...string) {
 			return
 		}
 		checkShown(t, s)
-		if n := len(s.Traces); n > 0 {
-			if s, err = s.Traces[n-1].Open(); err != nil {
+		if n := len(recording.Of(s).Traces); n > 0 {
+			if s, err = recording.Of(s).Traces[n-1].Open(); err != nil {
 				t.Fatal(err)
 			}
 			checkShown(t, s)
@@ -39,14 +40,14 @@ func fuzzReader(f *testing.F, seeds ...string) {
 
 func checkShown(t *testing.T, s *engine.Scenario) {
 	schedule := s.Run
-	if s.Origin == engine.OriginGraph {
+	if recording.Of(s).Origin == recording.OriginGraph {
 		for _, e := range s.Events() {
 			schedule = append(schedule, e.Event)
 		}
 	}
 	run := engine.Replay(s.Default().Machine(), schedule).Ended()
 	for n := 1; n <= run.Len(); n++ {
-		if !run.Steps[n].Happened() && s.Origin != engine.OriginGraph {
+		if !run.Steps[n].Happened() && recording.Of(s).Origin != recording.OriginGraph {
 			t.Fatalf("step %d does not happen: %s", n, run.Steps[n].Reason)
 		}
 		run.Words(n)
@@ -54,7 +55,7 @@ func checkShown(t *testing.T, s *engine.Scenario) {
 		s.Details(run, n)
 	}
 	run.View(run.Len())
-	s.Variables(s.Default(), run.Steps[run.Len()].State)
+	recording.Of(s).Variables(s.Default(), run.Steps[run.Len()].State)
 }
 
 func FuzzTLCOutput(f *testing.F) {

@@ -7,38 +7,38 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/explore"
 	"interleave/engine/recorded"
+	"interleave/engine/recording"
 )
 
 func TestGraphForms(t *testing.T) {
 	for _, c := range []struct {
 		files               string
 		states, transitions int
-		coverage            engine.Coverage
+		coverage            recording.Coverage
 		warnings            []string
 	}{
-		{"stopped.dot", 4, 3, engine.CoverageUnknown, nil},
-		{"constraint.dot", 2, 1, engine.CoverageUnknown, nil},
-		{"whole.dot", 8, 14, engine.CoverageUnknown, nil},
-		{"lamps.dot", 4, 6, engine.CoverageUnknown, nil},
-		{"stopped.dot stopped.out", 4, 3, engine.CoveragePartial, []string{"TLC stopped early, with 1 state left on its queue"}},
-		{"stopped.dot continue.out", 4, 3, engine.CoveragePartial, []string{"it has 4 states, and TLC's output counts 8", "5 traces"}},
-		{"whole.dot stopped.out", 8, 14, engine.CoverageUnknown, nil},
-		{"whole.dot two-properties.out", 8, 14, engine.CoverageFinished, nil},
-		{"edge.dot edge.out", 4, 3, engine.CoveragePartial, []string{"stopped early", "State 3 of the trace is not in edge.dot"}},
-		{"cups.dot", 7, 8, engine.CoverageUnknown, []string{"SYMMETRY: Pour(c1) and Pour(c2)"}},
-		{"no-labels.dot", 4, 4, engine.CoverageUnknown, []string{"actionlabels"}},
-		{"bare.dot", 8, 14, engine.CoverageUnknown, []string{"actionlabels"}},
-		{"latin1.dot", 2, 1, engine.CoverageUnknown, []string{"Latin-1"}},
+		{"stopped.dot", 4, 3, recording.CoverageUnknown, nil},
+		{"constraint.dot", 2, 1, recording.CoverageUnknown, nil},
+		{"whole.dot", 8, 14, recording.CoverageUnknown, nil},
+		{"lamps.dot", 4, 6, recording.CoverageUnknown, nil},
+		{"stopped.dot stopped.out", 4, 3, recording.CoveragePartial, []string{"TLC stopped early, with 1 state left on its queue"}},
+		{"stopped.dot continue.out", 4, 3, recording.CoveragePartial, []string{"it has 4 states, and TLC's output counts 8", "5 traces"}},
+		{"whole.dot stopped.out", 8, 14, recording.CoverageUnknown, nil},
+		{"whole.dot two-properties.out", 8, 14, recording.CoverageFinished, nil},
+		{"edge.dot edge.out", 4, 3, recording.CoveragePartial, []string{"stopped early", "State 3 of the trace is not in edge.dot"}},
+		{"cups.dot", 7, 8, recording.CoverageUnknown, []string{"SYMMETRY: Pour(c1) and Pour(c2)"}},
+		{"no-labels.dot", 4, 4, recording.CoverageUnknown, []string{"actionlabels"}},
+		{"bare.dot", 8, 14, recording.CoverageUnknown, []string{"actionlabels"}},
+		{"latin1.dot", 2, 1, recording.CoverageUnknown, []string{"Latin-1"}},
 	} {
 		t.Run(c.files, func(t *testing.T) {
 			s := openForms(t, strings.Fields(c.files)...)
 			r := explore.Search(t.Context(), s.Default().Machine(), explore.Options{})
-			if r.States != c.states || r.Transitions != c.transitions || s.Default().Coverage() != c.coverage {
-				t.Errorf("%d states, %d transitions, coverage %d; want %+v", r.States, r.Transitions, s.Default().Coverage(), c)
+			if r.States != c.states || r.Transitions != c.transitions || recording.CoverageOf(s.Default()) != c.coverage {
+				t.Errorf("%d states, %d transitions, coverage %d; want %+v", r.States, r.Transitions, recording.CoverageOf(s.Default()), c)
 			}
 			if hasTrace := strings.HasSuffix(c.files, ".out"); (statusOf(s) == analysis.Violated) != hasTrace {
 				t.Errorf("the status is %s, want a violation exactly if a trace is among %s", statusOf(s), c.files)
@@ -52,9 +52,9 @@ func TestOutputWithoutTraceCompletesAGraph(t *testing.T) {
 	output := func(states int) recorded.File {
 		return recorded.File{Content: fmt.Appendf(nil, "Model checking completed. No error has been found.\n15 states generated, %d distinct states found, 0 states left on queue.\n", states)}
 	}
-	for states, want := range map[int]engine.Coverage{8: engine.CoverageFinished, 7: engine.CoverageUnknown, 9: engine.CoveragePartial} {
+	for states, want := range map[int]recording.Coverage{8: recording.CoverageFinished, 7: recording.CoverageUnknown, 9: recording.CoveragePartial} {
 		s, err := recorded.Open(append(formFiles(t, "whole.dot"), output(states)))
-		if err != nil || s.Default().Coverage() != want || (len(s.Warnings) == 0) != (states == 8) {
+		if err != nil || recording.CoverageOf(s.Default()) != want || (len(s.Warnings) == 0) != (states == 8) {
 			t.Errorf("an output of %d states gives %+v, %v, want the coverage %v, and warnings unless it has 8 states",
 				states, s, err, want)
 		}
@@ -68,8 +68,8 @@ func TestTraceOpensAloneIfItsOwnGraphLacksItsSteps(t *testing.T) {
 	if err != nil {
 		t.Fatalf("opening the trace beside cups.dot failed: %v", err)
 	}
-	if s.Origin != engine.OriginTrace {
-		t.Fatalf("the origin is %v, want %v", s.Origin, engine.OriginTrace)
+	if recording.Of(s).Origin != recording.OriginTrace {
+		t.Fatalf("the origin is %v, want %v", recording.Of(s).Origin, recording.OriginTrace)
 	}
 	if len(s.Run) != 2 {
 		t.Fatalf("the run has %d steps, want 2", len(s.Run))

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded"
+	"interleave/engine/recording"
 )
 
 // reachableSteps lists each step that can be reached in a graph with one variable, as "0 Enter 1".
@@ -60,8 +61,8 @@ func TestStepsThatTLCRefusedAreLeftOut(t *testing.T) {
 		}
 	}
 	s := opened(t, name, "misread/refused-steps.out")
-	if got := s.Coverage(s.Default()); got != engine.CoverageFinished {
-		t.Errorf("beside TLC's output the coverage is %v, want %v", got, engine.CoverageFinished)
+	if got := recording.Of(s).Coverage(s.Default()); got != recording.CoverageFinished {
+		t.Errorf("beside TLC's output the coverage is %v, want %v", got, recording.CoverageFinished)
 	}
 }
 

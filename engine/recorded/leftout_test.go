@@ -11,6 +11,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded"
+	"interleave/engine/recording"
 )
 
 // cleanSamples has a file of each format and form, as its tool wrote it.
@@ -56,7 +57,7 @@ func leftOut(s *engine.Scenario) (count int, named []int) {
 // everythingShown returns all that a file says, with its further traces and without its warnings.
 func everythingShown(t *testing.T, s *engine.Scenario) string {
 	all := []*engine.Scenario{s}
-	for _, further := range s.Traces[min(1, len(s.Traces)):] {
+	for _, further := range recording.Of(s).Traces[min(1, len(recording.Of(s).Traces)):] {
 		next, err := further.Open()
 		if err != nil {
 			t.Fatal(err)
@@ -65,7 +66,7 @@ func everythingShown(t *testing.T, s *engine.Scenario) string {
 	}
 	var b strings.Builder
 	for _, s := range all {
-		fmt.Fprintln(&b, s.Title, actionsOf(s), s.Definition)
+		fmt.Fprintln(&b, s.Title, actionsOf(s), recording.Of(s).Definition)
 		for step := range len(s.Run) + 1 {
 			fmt.Fprintln(&b, valuesAt(t, s, step))
 		}

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
 // flights lists the messages of a run: "a>b ping 1-3" was received in step 3, "1x3" lost
@@ -190,7 +190,7 @@ func TestFlightsInAStateGraph(t *testing.T) {
 
 func TestMessagesWaitAtTheirReceiver(t *testing.T) {
 	run := replayed(opened(t, "drawn/bag.out"))
-	for step, want := range [][]scene.Change{nil, {scene.Added}, {scene.Removed}, nil} {
+	for step, want := range [][]nested.Change{nil, {nested.Added}, {nested.Removed}, nil} {
 		mail := sceneAt(t, run, step).Node("west").Place("mail").Tree.Members
 		if len(mail) != len(want) {
 			t.Errorf("step %d: west has the messages %+v, want %d", step, mail, len(want))

@@ -14,6 +14,7 @@ import (
 	"interleave/engine/export/runjson"
 	"interleave/engine/recorded"
 	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
 // TestOutputsHaveTheProcessesOfThePage compares the drawing of each sample file with its cells, which
@@ -47,7 +48,7 @@ func compareOutputs(t *testing.T, s *engine.Scenario) {
 			onPage = append(onPage, node.Title)
 		}
 		for _, place := range node.Places {
-			if place.Tree.Layout == scene.Mail { // it waits at its receiver, whoever has the variable
+			if place.Tree.Layout == nested.Mail { // it waits at its receiver, whoever has the variable
 				continue
 			}
 			if node.Size != scene.Wide && !slices.Contains(withValues, node.Title) {

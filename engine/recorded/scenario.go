@@ -12,6 +12,7 @@ import (
 	"interleave/engine/recorded/internal/infer"
 	"interleave/engine/recorded/internal/read"
 	"interleave/engine/recorded/internal/trace"
+	"interleave/engine/recording"
 	"interleave/engine/value"
 )
 
@@ -53,37 +54,39 @@ func newTraceScenario(t *read.Run, hash, file string, texts read.Specs) (*engine
 	}
 	build := cacheMachines(func(u engine.Setup) engine.Machine { return newMachine(u).compile() })
 	title := cmp.Or(t.Module, strings.TrimSuffix(file, ".out"), "A recorded run")
-	s := engine.Scenario{
-		ID:         Prefix + hash,
-		Issue:      title,
-		Revision:   guess.CellRevision(),
-		Title:      t.Sentence(),
-		Area:       t.Tool,
+	opened := &recording.Recording{
+		Origin:     recording.OriginTrace,
 		Recorded:   t.Tool,
-		Ends:       t.Ends == trace.Deadlocked,
-		Impact:     fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
-		Origin:     engine.OriginTrace,
-		Mechanic:   strings.TrimSpace(t.Note + " " + sources.DescribeGuess()),
-		Settings:   slices.Concat(displaySettings(t, guess), sources.Settings(), guess.MessageSettings()),
 		Definition: cmp.Or(definition, t.FormulaAsDefinition()),
-		Build:      build,
-		Bounds:     func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
 	}
-	s.ViolatesAction = t.ViolatesAction()
-	s.TabName = t.PropertyName()
-	if s.TabName == "" && t.Module != "" { // without a module, the title already is the file's name
-		s.TabName = file
+	s := engine.Scenario{
+		ID:        Prefix + hash,
+		Issue:     title,
+		Revision:  guess.CellRevision(),
+		Title:     t.Sentence(),
+		Area:      t.Tool,
+		Impact:    fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
+		Mechanic:  strings.TrimSpace(t.Note + " " + sources.DescribeGuess()),
+		Settings:  slices.Concat(displaySettings(t, guess), sources.Settings(), guess.MessageSettings()),
+		Build:     build,
+		Recording: opened,
+		Bounds:    func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
+	}
+	opened.ViolatesAction = t.ViolatesAction()
+	opened.TabName = t.PropertyName()
+	if opened.TabName == "" && t.Module != "" { // without a module, the title already is the file's name
+		opened.TabName = file
 	}
 	if t.Log {
-		s.Origin = engine.OriginLog
+		opened.Origin = recording.OriginLog
 	}
-	s.Variables = func(u engine.Setup, state engine.State) value.Value {
+	opened.Variables = func(u engine.Setup, state engine.State) value.Value {
 		run, _ := reading(u)
 		return trace.RecordFromVars(run.OriginalVars(int(state.(position).At)))
 	}
-	s.Causes = t.CauseFinder()
+	opened.Causes = t.CauseFinder()
 	if draw.NeedsExcerpts(&t.Trace) {
-		s.Excerpts = func(u engine.Setup) engine.Machine {
+		opened.Excerpts = func(u engine.Setup) engine.Machine {
 			r := newMachine(u)
 			r.drawsExcerpts = true
 			return r.compile()
@@ -93,10 +96,10 @@ func newTraceScenario(t *read.Run, hash, file string, texts read.Specs) (*engine
 		if i == len(t.States) { // back in the state that repeats
 			i = t.Loop
 		}
-		s.Numbers = append(s.Numbers, t.NumberOnPages(i))
+		opened.Numbers = append(opened.Numbers, t.NumberOnPages(i))
 	}
 	if t.LacksBeginning {
-		s.StartName = fmt.Sprintf("state %d", t.NumberOnPages(0))
+		opened.StartName = fmt.Sprintf("state %d", t.NumberOnPages(0))
 	}
 	s.Components = guess.Components
 	ready, err := s.Ready()

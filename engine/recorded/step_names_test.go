@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
 func TestStepsAreNamedByAVariable(t *testing.T) {
@@ -62,15 +62,15 @@ func TestLongChoicesAndVariantsShowTheirContent(t *testing.T) {
 func TestDecidingChangeStandsBesideItsPeers(t *testing.T) {
 	run := replayed(opened(t, "misread/crowded-inbox.itf.json"))
 	s := sceneAt(t, run, run.Len())
-	want := []scene.ComparedRow{{
+	want := []nested.ComparedRow{{
 		Path:   "s.system.choice",
-		Values: []scene.ComparedValue{{Text: "chose_tea"}, {Text: "chose_mate", Was: "open", Changed: true}, {Text: "open"}},
+		Values: []nested.ComparedValue{{Text: "chose_tea"}, {Text: "chose_mate", Was: "open", Changed: true}, {Text: "open"}},
 	}}
 	if s.Comparison() == nil || !reflect.DeepEqual(s.Comparison().Rows, want) {
 		t.Errorf("the comparison is %+v, want the rows %+v", s.Comparison(), want)
 	}
 	mail := s.Node("p1").Place("s.messages").Tree.Members
-	if shown := slices.DeleteFunc(slices.Clone(mail), func(m scene.Tree) bool { return m.Tucked }); len(mail) < 20 || len(shown) != 3 {
+	if shown := slices.DeleteFunc(slices.Clone(mail), func(m nested.Tree) bool { return m.Tucked }); len(mail) < 20 || len(shown) != 3 {
 		t.Errorf("%d of %d messages are shown, want 3 of at least 20", len(shown), len(mail))
 	}
 	if small := sceneAt(t, replayed(opened(t, "drawn/shop.out")), 1); small.Comparison() != nil {

@@ -1,17 +1,17 @@
 package sentences
 
-import "interleave/engine"
+import "interleave/engine/recording"
 
 // NoSuccessor is the sentence for a state of a graph that has no successor in the file. The model
 // may have one.
 const NoSuccessor = "No successor in this file."
 
 // Coverage returns a sentence on how much of its model a state graph is known to have.
-func Coverage(c engine.Coverage) string {
+func Coverage(c recording.Coverage) string {
 	switch c {
-	case engine.CoveragePartial:
+	case recording.CoveragePartial:
 		return "The graph is partial, so the model may have more states."
-	case engine.CoverageFinished:
+	case recording.CoverageFinished:
 		return "TLC finished its search, so only a CONSTRAINT, SYMMETRY or VIEW can hide further states."
 	}
 	return "A graph alone does not show whether TLC finished its search: open it with the output of that search."

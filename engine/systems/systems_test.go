@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/recording"
 	"interleave/engine/systems"
 )
 
@@ -32,7 +33,7 @@ func TestOf(t *testing.T) {
 			explainsLeader: false,
 		},
 		{
-			scenario:       engine.Scenario{Recorded: "TLC"},
+			scenario:       engine.Scenario{Recording: &recording.Recording{Origin: recording.OriginTrace}},
 			title:          "the system",
 			testBed:        "the real system",
 			standing:       "not looked up in the system yet",

@@ -5,6 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/recording"
 )
 
 // Property is the verdict on one property of a searched setup, as Check and viz check print it.
@@ -36,7 +37,7 @@ func OfProperty(setup engine.Setup, a explore.Answer) Property {
 		return Property{Safe, "✓", "can happen"}
 	case a.Optional:
 		return Property{Passes, "○", "not required"}
-	case a.Verdict == engine.NotReached && setup.Scenario().Origin == engine.OriginGraph: // it may lack states of its model
+	case a.Verdict == engine.NotReached && recording.Of(setup.Scenario()).Origin == recording.OriginGraph: // it may lack states of its model
 		return Property{Fails, "✕", "not in this file"}
 	case a.Verdict == engine.NotReached:
 		return Property{Fails, "✕", "cannot happen"}

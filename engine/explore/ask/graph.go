@@ -5,13 +5,14 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/recording"
 	"interleave/engine/sentences"
 )
 
 // SaysIn is like [Says] for a search of a setup. It never says "never" of a state graph, which may
 // lack states of its model.
 func SaysIn(setup engine.Setup, r explore.Result) string {
-	if setup.Scenario().Origin != engine.OriginGraph || r.Panic != nil {
+	if recording.Of(setup.Scenario()).Origin != recording.OriginGraph || r.Panic != nil {
 		return Says(r)
 	}
 	a := r.Answers[0]
@@ -21,7 +22,7 @@ func SaysIn(setup engine.Setup, r explore.Result) string {
 		if r.Step > 0 {
 			from = fmt.Sprintf(" from step %d on", r.Step)
 		}
-		answer = fmt.Sprintf("Not in this file%s: %s checked. %s", from, explore.States(r.States), sentences.Coverage(setup.Coverage()))
+		answer = fmt.Sprintf("Not in this file%s: %s checked. %s", from, explore.States(r.States), sentences.Coverage(recording.CoverageOf(setup)))
 	}
 	switch {
 	case a.Reason == "":

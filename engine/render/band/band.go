@@ -10,6 +10,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/internal/replicas"
+	"interleave/engine/recording"
 )
 
 // Width is the width of a band in SVG units. The browser stretches it to fit.
@@ -81,7 +82,7 @@ type Band struct {
 func OfTrace(s *engine.Scenario, t engine.Trace) *Band {
 	b := &Band{trace: t, replicas: replicas.OfTrace(s, t), lastStep: t.Len(), isChecked: analysis.IsChecked(s, t)}
 	for n := range t.Steps {
-		if t.Steps[n].HasViolation() && !s.MayLackViolation() {
+		if t.Steps[n].HasViolation() && !recording.Of(s).MayLackViolation() {
 			b.addStep(n, moodFailed, "")
 		} else {
 			b.addComparedStep(n)

@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine/analysis"
 	"interleave/engine/internal/cssnumber"
+	"interleave/engine/recording"
 	"interleave/engine/render/diagram"
 	"interleave/engine/render/textwidth"
 	"interleave/engine/sentences"
@@ -94,10 +95,10 @@ func (n Commentary) DescribeLaterFailure() string {
 
 // describeStart returns the headline of step 0 in a run of the given length.
 func (n Commentary) describeStart(length int) string {
-	if length == 0 && n.saved == nil && n.scenario().Origin.CanBranch() {
+	if length == 0 && n.saved == nil && recording.Of(n.scenario()).Origin.CanBranch() {
 		return "Choose what happens first"
 	}
-	if name := n.scenario().StartName; name != "" {
+	if name := recording.Of(n.scenario()).StartName; name != "" {
 		return sentences.Capitalize(name) + " in the file"
 	}
 	return "The start: nothing has happened yet"

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/recording"
 	"interleave/engine/render/timeline"
 	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
@@ -22,7 +22,7 @@ func (n Commentary) plainBanner(outlook string) Banner {
 	r := n.Result.Run()
 	b := n.describeUnchecked()
 	switch {
-	case n.scenario().Origin == engine.OriginGraph:
+	case recording.Of(n.scenario()).Origin == recording.OriginGraph:
 		b = n.describeGraphState()
 	case r.Status() != analysis.Unchecked:
 		b = n.describeViolations(outlook)
@@ -48,12 +48,12 @@ func (n Commentary) numberedEvent() string {
 	}
 	event := t.Words(step).Sentence
 	switch {
-	case s.Origin.CanBranch() || step >= len(s.Numbers):
+	case recording.Of(s).Origin.CanBranch() || step >= len(recording.Of(s).Numbers):
 		event = sentences.Step(step, event)
-	case s.Origin == engine.OriginLog:
-		event = sentences.Logged(step, s.Numbers[step], event)
+	case recording.Of(s).Origin == recording.OriginLog:
+		event = sentences.Logged(step, recording.Of(s).Numbers[step], event)
 	default:
-		event = sentences.Recorded(step, s.Numbers[step], event)
+		event = sentences.Recorded(step, recording.Of(s).Numbers[step], event)
 	}
 	return strings.TrimSuffix(event, ".")
 }
@@ -106,7 +106,7 @@ func (n Commentary) describeViolations(outlook string) Banner {
 // describeLaterViolation returns the remark before the step at which the run has its violation. In a loop and in a file
 // that is cut, that step is not to blame.
 func (n Commentary) describeLaterViolation(step int) string {
-	if n.scenario().MayLackViolation() {
+	if recording.Of(n.scenario()).MayLackViolation() {
 		return fmt.Sprintf("The whole run violates a property, but the file is cut after step %d.", step)
 	}
 	switch first, last := n.Timeline.Loop(); {
@@ -122,7 +122,7 @@ func (n Commentary) describeLaterViolation(step int) string {
 // withoutLongFormula removes the checker's formula from the end of a reason, if the page already shows that formula
 // as the violated property.
 func (n Commentary) withoutLongFormula(reason string) string {
-	if d := n.scenario().Definition; d != nil && d.Name == "" {
+	if d := recording.Of(n.scenario()).Definition; d != nil && d.Name == "" {
 		reason, _, _ = strings.Cut(reason, ", where ")
 	}
 	return reason
@@ -135,9 +135,9 @@ func (n Commentary) describeGraphState() Banner {
 	if v, ok := r.ViolationAt(n.Step); ok {
 		return Banner{Headline: markedLine(fix.Bad, v.Reason+"."), RemarkStep: -1}
 	}
-	b := Banner{Remark: sentences.Judged(n.scenario().Graph), RemarkStep: n.firstViolation()}
+	b := Banner{Remark: sentences.Judged(recording.Of(n.scenario()).Graph), RemarkStep: n.firstViolation()}
 	switch next, _ := r.Trace.Next(n.Step); {
-	case len(next) == 0 && n.scenario().Truncated:
+	case len(next) == 0 && recording.Of(n.scenario()).Truncated:
 		b.Line = sentences.CutHere
 		b.Remark = ""
 	case len(next) == 0:
@@ -162,11 +162,11 @@ func (n Commentary) describeGraphState() Banner {
 func (n Commentary) undefinedProperty() string {
 	s := n.scenario()
 	v, isViolated := n.Result.Run().ViolationAt(n.Step)
-	if s.Finding != nil {
-		v.Title = s.Finding.Title
+	if recording.Of(s).Finding != nil {
+		v.Title = recording.Of(s).Finding.Title
 	}
 	isDescription := strings.Contains(v.Title, " ") // the file names no property
-	lacksDefinition := s.FromFile() && s.Definition == nil
+	lacksDefinition := s.FromFile() && recording.Of(s).Definition == nil
 	if !isViolated || !lacksDefinition || isDescription {
 		return ""
 	}

@@ -7,6 +7,7 @@ import (
 	"interleave/engine/internal/replicas"
 	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
 // Estimated widths in the rows of an opened trace.
@@ -54,7 +55,7 @@ func (r *renderer) newAlignedTable() *shownTable {
 		t.sections[i].spare = max(0, need-1.5*width)
 	}
 	hasLongName := slices.ContainsFunc(t.replicas, func(n scene.Node) bool {
-		hasRow := slices.ContainsFunc(r.Scene.Aligned, func(a scene.AlignedColumn) bool { return a.Rows[n.Key] != nil })
+		hasRow := slices.ContainsFunc(r.Scene.Aligned, func(a nested.AlignedColumn) bool { return a.Rows[n.Key] != nil })
 		return hasRow && len(n.Title) >= len("shared")
 	})
 	t.class = joinClasses("replicas aligned", textIf(hasLongName, "long-names"))
@@ -73,7 +74,7 @@ func (r *renderer) showsComparison() bool {
 	return table != nil && (!table.IsOfProperty || r.Scene.Aligned == nil)
 }
 
-func (r *renderer) newAlignedColumn(a scene.AlignedColumn) shownColumn {
+func (r *renderer) newAlignedColumn(a nested.AlignedColumn) shownColumn {
 	c := shownColumn{column: &column{Place: scene.Place{Title: a.Path, Key: a.Path}}, sign: r.alignedSign(a)}
 	caption := max(1.2*textwidth.Of(a.Path), signWidth) // with a margin, because a tablet narrows the column
 	if a.IsSequence {
@@ -104,10 +105,10 @@ func (r *renderer) newAlignedColumn(a scene.AlignedColumn) shownColumn {
 
 // alignedHeads returns the text above each slot, and which slots to highlight. It highlights the slots whose
 // entries differ. If there are none, it highlights the first slot that some process lacks.
-func alignedHeads(a scene.AlignedColumn) (heads []head, marks []replicas.Relation) {
+func alignedHeads(a nested.AlignedColumn) (heads []head, marks []replicas.Relation) {
 	marks = make([]replicas.Relation, len(a.Slots))
 	for i, slot := range a.Slots {
-		differs := slot.Relation == scene.Differs
+		differs := slot.Relation == nested.Differs
 		heads = append(heads, head{number: textIf(differs, "≠ ") + slot.Name})
 		if differs || i == firstDifferingSlot(a) {
 			marks[i] = replicas.Differs
@@ -118,23 +119,23 @@ func alignedHeads(a scene.AlignedColumn) (heads []head, marks []replicas.Relatio
 
 // firstDifferingSlot returns the first slot with unequal entries, or else the first that a process
 // lacks, or else -1.
-func firstDifferingSlot(a scene.AlignedColumn) int {
-	if i := slices.IndexFunc(a.Slots, func(s scene.AlignedSlot) bool { return s.Relation == scene.Differs }); i >= 0 {
+func firstDifferingSlot(a nested.AlignedColumn) int {
+	if i := slices.IndexFunc(a.Slots, func(s nested.AlignedSlot) bool { return s.Relation == nested.Differs }); i >= 0 {
 		return i
 	}
-	return slices.IndexFunc(a.Slots, func(s scene.AlignedSlot) bool { return s.Relation == scene.Shorter })
+	return slices.IndexFunc(a.Slots, func(s nested.AlignedSlot) bool { return s.Relation == nested.Shorter })
 }
 
-func alignedValueClass(a scene.AlignedColumn, slot scene.AlignedSlot, v scene.AlignedValue) string {
+func alignedValueClass(a nested.AlignedColumn, slot nested.AlignedSlot, v nested.AlignedValue) string {
 	look := "in-memory"
 	switch {
-	case v.IsAbsent && (slot.Relation == scene.Shorter || slot.Relation == scene.Differs):
+	case v.IsAbsent && (slot.Relation == nested.Shorter || slot.Relation == nested.Differs):
 		look = "lacking"
 	case v.IsAbsent:
 		look = "absent"
 	case slot.IsFold || !a.IsSequence:
 		look = ""
-	case slot.Relation == scene.Differs:
+	case slot.Relation == nested.Differs:
 		look = "unlike"
 	}
 	return joinClasses("thing", look, textIf(v.Changed, "changed"))

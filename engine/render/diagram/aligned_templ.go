@@ -11,7 +11,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import (
 	"interleave/engine/internal/cssnumber"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
 // recordedOverview renders what stands above the trees of an opened file.
@@ -54,7 +54,7 @@ func (r *renderer) recordedOverview() templ.Component {
 // since it takes the width of all.
 //
 //go:noinline
-func alignedCell(a scene.AlignedColumn, values []scene.AlignedValue, group string) templ.Component {
+func alignedCell(a nested.AlignedColumn, values []nested.AlignedValue, group string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -149,9 +149,9 @@ func alignedCell(a scene.AlignedColumn, values []scene.AlignedValue, group strin
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var7 string
-				templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(textIf(slot.Relation == scene.Differs, "≠ ") + slot.Name)
+				templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(textIf(slot.Relation == nested.Differs, "≠ ") + slot.Name)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `engine/render/diagram/aligned.templ`, Line: 28, Col: 88}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `engine/render/diagram/aligned.templ`, Line: 28, Col: 89}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var7))
 				if templ_7745c5c3_Err != nil {
@@ -299,7 +299,7 @@ func alignedCell(a scene.AlignedColumn, values []scene.AlignedValue, group strin
 	})
 }
 
-func alignedSummary(v scene.AlignedValue) templ.Component {
+func alignedSummary(v nested.AlignedValue) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -344,7 +344,7 @@ func alignedSummary(v scene.AlignedValue) templ.Component {
 }
 
 //go:noinline
-func alignedFields(fields []scene.AlignedField) templ.Component {
+func alignedFields(fields []nested.AlignedField) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

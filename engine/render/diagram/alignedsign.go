@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
 // Limits of what the caption of a sequence names.
@@ -16,14 +16,14 @@ const (
 
 // alignedSign returns the sign in the caption of a column, such as "= same". Only a difference in a sequence gets a
 // colour, since the other values of processes differ all the time.
-func (r *renderer) alignedSign(a scene.AlignedColumn) sign {
+func (r *renderer) alignedSign(a nested.AlignedColumn) sign {
 	first := firstDifferingSlot(a)
 	switch {
 	case len(a.Rows) < 2:
 		return sign{}
-	case a.Relation == scene.Same:
+	case a.Relation == nested.Same:
 		return sign{text: "= same"}
-	case a.Relation == scene.Unaligned:
+	case a.Relation == nested.Unaligned:
 		return sign{text: "positions may not match"}
 	case !a.IsSequence || first < 0:
 		return sign{text: "≠ differs"}
@@ -31,7 +31,7 @@ func (r *renderer) alignedSign(a scene.AlignedColumn) sign {
 	var clauses []string
 	if len(a.FirstDifferences) > 0 {
 		clauses = append(clauses, describeDifferences(a.FirstDifferences))
-	} else if a.Relation == scene.Differs { // a sequence has a gap
+	} else if a.Relation == nested.Differs { // a sequence has a gap
 		clauses = append(clauses, "differs at entry "+a.Slots[first].Name)
 	}
 	if len(a.Shorter) > 0 {
@@ -44,7 +44,7 @@ func (r *renderer) alignedSign(a scene.AlignedColumn) sign {
 }
 
 // describeDifferences returns a clause such as "seenBy differs at entry 1, op at 10".
-func describeDifferences(fields []scene.AlignedField) string {
+func describeDifferences(fields []nested.AlignedField) string {
 	var parts []string
 	for len(fields) > 0 && len(parts) < maxCaptionEntries {
 		var names []string
@@ -78,7 +78,7 @@ func joinFieldNames(names []string) string {
 // describeLack returns a clause such as "p2 lacks entry 4", or "" if there is nothing to say. It covers processes
 // that lack an entry but do not count as shorter, because a field of their entries differs too. That field may be
 // only bookkeeping, so the first missing entries are still worth naming.
-func (r *renderer) describeLack(a scene.AlignedColumn) string {
+func (r *renderer) describeLack(a nested.AlignedColumn) string {
 	if len(a.FirstDifferences) == 0 || a.FirstDifferences[0].Name == "" {
 		return ""
 	}

@@ -5,6 +5,7 @@ import (
 
 	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
 // A Column is one place on all replicas, as a diagram shows it. It serves renderers other than HTML.
@@ -114,6 +115,6 @@ func withOwnNumber(shown scene.Mark, p scene.Place) scene.Mark {
 
 // AlignedSign returns how the processes of an opened trace compare in a column of its scene, such as
 // "≠ op differs at entry 1". It is empty for a shared variable.
-func (s *Diagram) AlignedSign(column scene.AlignedColumn) string {
+func (s *Diagram) AlignedSign(column nested.AlignedColumn) string {
 	return newRenderer(s, Options{}).alignedSign(column).text
 }

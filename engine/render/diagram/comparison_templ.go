@@ -12,13 +12,13 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"fmt"
 
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
 // changedValuesTable renders the values that a step changes or the violated property reads, with a column for each process.
 //
 //go:noinline
-func changedValuesTable(c *scene.Comparison) templ.Component {
+func changedValuesTable(c *nested.Comparison) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

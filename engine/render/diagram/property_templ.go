@@ -12,7 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"strings"
 
-	"interleave/engine"
+	"interleave/engine/recording"
 	"interleave/engine/sentences"
 )
 
@@ -20,7 +20,7 @@ import (
 // if d is nil. A page may have only one.
 //
 //go:noinline
-func Property(d *engine.Definition) templ.Component {
+func Property(d *recording.Definition) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

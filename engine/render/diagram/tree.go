@@ -9,6 +9,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/sentences"
 )
 
@@ -17,20 +18,20 @@ const maxEdits = 60
 
 // changeMarks has the class of each change, its sign, and its words for a screen reader.
 var changeMarks = [...]struct{ class, sign, words string }{
-	scene.Unchanged:     {},
-	scene.Added:         {"added", "+", "added"},
-	scene.Removed:       {"removed", "−", "removed"},
-	scene.Replaced:      {"replaced", "", "changed"},
-	scene.ChangedInside: {"inside", "", ""},
+	nested.Unchanged:     {},
+	nested.Added:         {"added", "+", "added"},
+	nested.Removed:       {"removed", "−", "removed"},
+	nested.Replaced:      {"replaced", "", "changed"},
+	nested.ChangedInside: {"inside", "", ""},
 }
 
 var layoutClasses = [...]string{
-	scene.Leaf:     "leaf",
-	scene.Fields:   "fields",
-	scene.Pairs:    "pairs",
-	scene.Sequence: "cells",
-	scene.Group:    "group",
-	scene.Mail:     "mail",
+	nested.Leaf:     "leaf",
+	nested.Fields:   "fields",
+	nested.Pairs:    "pairs",
+	nested.Sequence: "cells",
+	nested.Group:    "group",
+	nested.Mail:     "mail",
 }
 
 // hasTrees reports whether a scene has a nested value or a node of size [scene.Wide]. Such a scene
@@ -42,11 +43,11 @@ func hasTrees(s scene.Scene) bool {
 }
 
 // isInline reports whether the value t goes on the same line as its name, if there is room.
-func isInline(t scene.Tree) bool {
+func isInline(t nested.Tree) bool {
 	switch t.Layout {
-	case scene.Leaf, scene.Pairs, scene.Group:
+	case nested.Leaf, nested.Pairs, nested.Group:
 		return true
-	case scene.Sequence:
+	case nested.Sequence:
 		isEmpty := len(t.Members)+t.Free == 0
 		return isEmpty || t.Folds
 	}
@@ -67,9 +68,9 @@ func (r *renderer) treePlaceClass(p scene.Place) string {
 
 // membersClass returns the CSS classes, such as "cells w2", for the list of the values nested in t.
 // For a sequence, the "w" class gives the width of each slot, rounded to one of the few in tree.css.
-func membersClass(t scene.Tree) string {
+func membersClass(t nested.Tree) string {
 	class := layoutClasses[t.Layout]
-	if t.Layout == scene.Sequence {
+	if t.Layout == nested.Sequence {
 		size, _ := slices.BinarySearch([]int{2, 5, 9, 13, 18}, t.Width)
 		class += " w" + strconv.Itoa(size)
 	}
@@ -77,10 +78,10 @@ func membersClass(t scene.Tree) string {
 }
 
 // memberClass returns the CSS classes of t, a member of a value with the layout parent. Unless parent is
-// [scene.Fields], the classes draw t as a box and animate it like an item.
-func memberClass(parent scene.Layout, t scene.Tree) string {
-	isBox := parent != scene.Fields
-	isNew := t.Change != scene.Unchanged && t.Change != scene.Removed
+// [nested.Fields], the classes draw t as a box and animate it like an item.
+func memberClass(parent nested.Layout, t nested.Tree) string {
+	isBox := parent != nested.Fields
+	isNew := t.Change != nested.Unchanged && t.Change != nested.Removed
 	return joinClasses(
 		textIf(isBox, "thing"),
 		textIf(isBox && isNew, "changed"),
@@ -111,12 +112,12 @@ func breakableBeyond(surelyFits int, text string) templ.Component {
 // needsChangeLink reports whether t needs its own link to t.Since, the step that last changed it. No link is needed
 // if there is no such step. Nor is it needed if a member of t has the same Since and is always in sight, because t
 // cannot be collapsed.
-func needsChangeLink(t scene.Tree) bool {
-	return t.Since > 0 && (t.Folds || !slices.ContainsFunc(t.Members, func(m scene.Tree) bool { return m.Since == t.Since }))
+func needsChangeLink(t nested.Tree) bool {
+	return t.Since > 0 && (t.Folds || !slices.ContainsFunc(t.Members, func(m nested.Tree) bool { return m.Since == t.Since }))
 }
 
-func emptyTreeLabel(t scene.Tree) string {
-	if t.Layout == scene.Mail {
+func emptyTreeLabel(t nested.Tree) string {
+	if t.Layout == nested.Mail {
 		return "none"
 	}
 	return "empty"
@@ -128,7 +129,7 @@ func (r *renderer) placeAttrs(p scene.Place) templ.Attributes {
 
 // A memberGroup holds members of a tree that are all shown or all collapsed.
 type memberGroup struct {
-	members     []scene.Tree
+	members     []nested.Tree
 	isCollapsed bool
 	more        int // the number of members after these that are left out
 }
@@ -139,11 +140,11 @@ func (g memberGroup) memberCount() int { return len(g.members) + g.members[0].Sk
 // groupMembers splits the values nested in t into groups that are shown and groups that are
 // collapsed (Tucked). A sequence keeps its order, and so may have many groups. Other trees have at
 // most one of each kind.
-func groupMembers(t scene.Tree) []memberGroup {
+func groupMembers(t nested.Tree) []memberGroup {
 	var groups []memberGroup
 	for _, m := range t.Members {
 		i := len(groups) - 1
-		if t.Layout != scene.Sequence {
+		if t.Layout != nested.Sequence {
 			i = slices.IndexFunc(groups, func(g memberGroup) bool { return g.isCollapsed == m.Tucked })
 		}
 		if i < 0 || groups[i].isCollapsed != m.Tucked {
@@ -158,7 +159,7 @@ func groupMembers(t scene.Tree) []memberGroup {
 	return groups
 }
 
-func comparisonTitle(c *scene.Comparison) string {
+func comparisonTitle(c *nested.Comparison) string {
 	if c.IsOfProperty {
 		return "read by the property"
 	}
@@ -166,7 +167,7 @@ func comparisonTitle(c *scene.Comparison) string {
 }
 
 // comparisonLabel returns the name of the table for a screen reader.
-func comparisonLabel(c *scene.Comparison) string {
+func comparisonLabel(c *nested.Comparison) string {
 	if len(c.Omitted) == 0 {
 		return comparisonTitle(c) + ", in all processes"
 	}
@@ -183,7 +184,7 @@ func describeOmitted(titles []string) string {
 	return "Not shown: " + sentences.JoinWithAnd(titles)
 }
 
-func changedValuesNote(c *scene.Comparison) string {
+func changedValuesNote(c *nested.Comparison) string {
 	switch {
 	case c.More > 0 && c.IsOfProperty:
 		return "and more, in the nodes"

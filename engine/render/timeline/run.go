@@ -12,6 +12,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/internal/carry"
+	"interleave/engine/recording"
 	"interleave/engine/render/band"
 )
 
@@ -126,7 +127,7 @@ func (r *Run) scanSteps() {
 			}
 		}
 	})
-	if r.scenario.MayLackViolation() {
+	if recording.Of(r.scenario).MayLackViolation() {
 		declared[t.Len()] = engine.KeyEvent{Name: "The file is cut"}
 	}
 	r.HasRoutine = len(declared) > 0 && r.extended != nil
@@ -137,7 +138,7 @@ func (r *Run) scanSteps() {
 // blames reports whether the violation that begins at a step is drawn as the failure of that step.
 func (r *Run) blames(step int) bool {
 	if r.extended == nil {
-		return !r.scenario.MayLackViolation()
+		return !recording.Of(r.scenario).MayLackViolation()
 	}
 	return r.extended.At(step) == analysis.Failed
 }

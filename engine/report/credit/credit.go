@@ -10,6 +10,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/answer"
 	"interleave/engine/compare"
+	"interleave/engine/recording"
 	"interleave/engine/report/compared"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
@@ -103,13 +104,13 @@ func findRealRun(at address.Address, comparison compared.Comparison) (build stri
 // fileCredit names the source of an opened file. Its subject is the specification, or else the file's name.
 func fileCredit(s *engine.Scenario) Credit {
 	c := Credit{Subject: sentences.Escape(s.Issue), After: "). Interleave only draws it."}
-	switch s.Origin {
-	case engine.OriginLog:
+	switch recording.Of(s).Origin {
+	case recording.OriginLog:
 		c.Before = "This run comes from a program's log ("
-	case engine.OriginGraph:
-		c.Before = "This run is a path in a state graph that " + s.Graph + " wrote ("
+	case recording.OriginGraph:
+		c.Before = "This run is a path in a state graph that " + recording.Of(s).Graph + " wrote ("
 	default:
-		c.Before = "This run comes from a trace that " + s.Recorded + " recorded ("
+		c.Before = "This run comes from a trace that " + recording.Of(s).Recorded + " recorded ("
 	}
 	return c
 }

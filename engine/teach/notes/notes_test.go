@@ -16,6 +16,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/teach/notes"
 	"interleave/engine/teach/notestest"
 	"interleave/scenarios/hdds17458"
@@ -154,7 +155,7 @@ func TestNoteOutlivesItsStep(t *testing.T) {
 func TestPlacesOutliveTheirTitles(t *testing.T) {
 	drawing := scene.Scene{Nodes: []scene.Node{
 		{Key: "om1", Places: []scene.Place{{Title: "Cache", Key: "table-cache"}, {Title: "Disk", Was: []string{"rocksdb", "scm/term-2"}}}},
-		{Key: "file", Places: []scene.Place{{Title: "Msg", Tree: &scene.Tree{}}, {Title: "msg", Tree: &scene.Tree{}}}},
+		{Key: "file", Places: []scene.Place{{Title: "Msg", Tree: &nested.Tree{}}, {Title: "msg", Tree: &nested.Tree{}}}},
 	}}
 	for place, want := range map[notes.Place]string{
 		{Node: "om1", Title: "Table cache"}:              "table-cache",

@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/recording"
 	"interleave/engine/report/claims"
 	"interleave/web/internal/idlememory"
 )
@@ -241,7 +242,7 @@ func (p *Pool) Forget(sc *engine.Scenario) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for key, j := range p.jobs {
-		if of := key.Setup.Scenario(); of == sc || slices.ContainsFunc(sc.Traces, func(t engine.FileTrace) bool { return t.ID == of.ID }) {
+		if of := key.Setup.Scenario(); of == sc || slices.ContainsFunc(recording.Of(sc).Traces, func(t recording.Trace) bool { return t.ID == of.ID }) {
 			p.cancelLocked(j)
 			delete(p.jobs, key)
 			if j.leaseTimer != nil {

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"interleave/engine/recorded/internal/infer"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/value"
 )
 
@@ -26,13 +26,13 @@ const (
 // A columnPlan describes one column of the table with a row for each process. It is the same in all steps.
 type columnPlan struct {
 	variable  string
-	index     int            // of the variable in a state
-	fields    []string       // the path from the variable to a sequence inside it
-	omitted   []string       // the fields of a record that have a column of their own
-	processes []string       // the processes that have the variable; nil if it is shared
-	positions []int          // of a sequence, ascending; nil for another value
-	ending    scene.Relation // how the sequences compare in the last state
-	blank     value.Value    // what unused slots seem to hold; it is compared like any other entry
+	index     int             // of the variable in a state
+	fields    []string        // the path from the variable to a sequence inside it
+	omitted   []string        // the fields of a record that have a column of their own
+	processes []string        // the processes that have the variable; nil if it is shared
+	positions []int           // of a sequence, ascending; nil for another value
+	ending    nested.Relation // how the sequences compare in the last state
+	blank     value.Value     // what unused slots seem to hold; it is compared like any other entry
 	format    slotFormat
 }
 

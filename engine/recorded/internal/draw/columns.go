@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/sentences"
 	"interleave/engine/value"
 )
@@ -24,12 +24,12 @@ const (
 )
 
 // alignColumns returns the columns of the step that is drawn.
-func (d *drawing) alignColumns() (all []scene.AlignedColumn) {
+func (d *drawing) alignColumns() (all []nested.AlignedColumn) {
 	for i, planned := range d.columns {
 		p := *planned
 		before := d.before[p.index].Value
 		after := d.after[p.index].Value
-		column := scene.AlignedColumn{
+		column := nested.AlignedColumn{
 			Variable:   p.variable,
 			Path:       p.path(),
 			IsSequence: p.isSequence(),
@@ -57,7 +57,7 @@ func (d *drawing) alignColumns() (all []scene.AlignedColumn) {
 
 // showChangedMember improves the summary of a shared collection that was cut short. The new summary has one member,
 // and a count of the others. It shows the first member that the step added or changed, or else the last member.
-func showChangedMember(shown *scene.AlignedValue, before, after value.Value, letters int) {
+func showChangedMember(shown *nested.AlignedValue, before, after value.Value, letters int) {
 	isCut := len(shown.Summary) == 1 && strings.Contains(shown.Summary[0].Text, "…")
 	if !isCut || after.Kind == value.Record || len(after.Items) < 2 {
 		return
@@ -66,7 +66,7 @@ func showChangedMember(shown *scene.AlignedValue, before, after value.Value, let
 	if i := firstNewMember(before, after); i >= 0 {
 		at = i
 	}
-	member := scene.AlignedField{Text: trace.SummarizeValue(after.Items[at], letters)}
+	member := nested.AlignedField{Text: trace.SummarizeValue(after.Items[at], letters)}
 	switch after.Kind {
 	case value.Map:
 		member.Name = trace.SummarizeValue(after.Keys[at], trace.MaxSummary)
@@ -76,7 +76,7 @@ func showChangedMember(shown *scene.AlignedValue, before, after value.Value, let
 	if shown.Fields == nil {
 		shown.Fields = shown.Summary
 	}
-	shown.Summary = []scene.AlignedField{member, {Text: "and " + sentences.Count(len(after.Items)-1, "other", "others")}}
+	shown.Summary = []nested.AlignedField{member, {Text: "and " + sentences.Count(len(after.Items)-1, "other", "others")}}
 }
 
 // firstNewMember returns the position of the first member of a collection that it did not have before, or -1.
@@ -130,7 +130,7 @@ func (d *drawing) hasValuesOf(process string) bool {
 
 // A columnBuilder fills one column for one step.
 type columnBuilder struct {
-	*scene.AlignedColumn
+	*nested.AlignedColumn
 	plan     *columnPlan
 	nodes    []string    // the key of each row
 	compared []int       // the rows that count for the relations
@@ -138,10 +138,10 @@ type columnBuilder struct {
 }
 
 func (b *columnBuilder) makeSlots(n int) {
-	b.Slots = make([]scene.AlignedSlot, n)
-	b.Rows = map[string][]scene.AlignedValue{}
+	b.Slots = make([]nested.AlignedSlot, n)
+	b.Rows = map[string][]nested.AlignedValue{}
 	for _, node := range b.nodes {
-		b.Rows[node] = slices.Repeat([]scene.AlignedValue{{IsAbsent: true}}, n)
+		b.Rows[node] = slices.Repeat([]nested.AlignedValue{{IsAbsent: true}}, n)
 	}
 }
 
@@ -151,13 +151,13 @@ func (b *columnBuilder) alignValues(before, after []value.Value) {
 		compared = append(compared, after[row])
 	}
 	if !areAllEqual(compared) {
-		b.Relation = scene.Differs
+		b.Relation = nested.Differs
 	}
 	b.makeSlots(1)
-	b.Slots[0] = scene.AlignedSlot{Relation: b.Relation, Essential: true}
+	b.Slots[0] = nested.AlignedSlot{Relation: b.Relation, Essential: true}
 	differs := differingFields(compared)
 	for row, node := range b.nodes {
-		b.Rows[node][0] = scene.AlignedValue{Changed: !before[row].Equal(after[row])}
+		b.Rows[node][0] = nested.AlignedValue{Changed: !before[row].Equal(after[row])}
 		b.values = append(b.values, slotValue{value: after[row], differs: differs, shown: &b.Rows[node][0]})
 	}
 }
@@ -185,7 +185,7 @@ func (b *columnBuilder) alignSequences(before, after sequenceGrid, mayMisalign b
 		slot.Relation = slices.Max(relations[s.from:s.to])
 		for row, node := range b.nodes {
 			entries := after[row][s.from:s.to]
-			b.Rows[node][i] = scene.AlignedValue{IsAbsent: len(trimVacant(entries)) == 0, Changed: !trace.HasPrefix(before[row][s.from:], entries)}
+			b.Rows[node][i] = nested.AlignedValue{IsAbsent: len(trimVacant(entries)) == 0, Changed: !trace.HasPrefix(before[row][s.from:], entries)}
 		}
 		slot.IsFold = s.to-s.from > 1
 		if slot.IsFold {
@@ -199,10 +199,10 @@ func (b *columnBuilder) alignSequences(before, after sequenceGrid, mayMisalign b
 }
 
 // compareSequences sets the relation of the column, and returns that of each position.
-func (b *columnBuilder) compareSequences(grid sequenceGrid, mayMisalign bool) []scene.Relation {
+func (b *columnBuilder) compareSequences(grid sequenceGrid, mayMisalign bool) []nested.Relation {
 	if mayMisalign {
-		b.Relation = scene.Unaligned
-		return slices.Repeat([]scene.Relation{scene.Unaligned}, len(b.plan.positions))
+		b.Relation = nested.Unaligned
+		return slices.Repeat([]nested.Relation{nested.Unaligned}, len(b.plan.positions))
 	}
 	var compared sequenceGrid
 	for _, row := range b.compared {
@@ -219,10 +219,10 @@ func (b *columnBuilder) compareSequences(grid sequenceGrid, mayMisalign bool) []
 
 // findFirstGap returns the first position that some rows lack, extended for as long as they all lack the next one. It
 // ignores the rows that are just shorter.
-func (b *columnBuilder) findFirstGap(grid sequenceGrid, relations []scene.Relation) (gap scene.AlignedGap) {
+func (b *columnBuilder) findFirstGap(grid sequenceGrid, relations []nested.Relation) (gap nested.AlignedGap) {
 	var rows []int
 	for i, position := range b.plan.positions {
-		lacks := func(row int) bool { return relations[i] != scene.Same && isVacant(grid[row][i]) }
+		lacks := func(row int) bool { return relations[i] != nested.Same && isVacant(grid[row][i]) }
 		if rows != nil {
 			if slices.ContainsFunc(rows, func(row int) bool { return !lacks(row) }) {
 				break
@@ -233,7 +233,7 @@ func (b *columnBuilder) findFirstGap(grid sequenceGrid, relations []scene.Relati
 		for _, row := range b.compared {
 			if lacks(row) && !slices.Contains(b.Shorter, b.nodes[row]) {
 				rows = append(rows, row)
-				gap = scene.AlignedGap{Nodes: append(gap.Nodes, b.nodes[row]), First: position, Last: position}
+				gap = nested.AlignedGap{Nodes: append(gap.Nodes, b.nodes[row]), First: position, Last: position}
 			}
 		}
 	}
@@ -243,7 +243,7 @@ func (b *columnBuilder) findFirstGap(grid sequenceGrid, relations []scene.Relati
 func (b *columnBuilder) nameDifferences(firsts firstDifferences) {
 	for _, i := range firsts.indexes() {
 		for _, name := range b.plan.format.inOrder(firsts[i]) {
-			b.FirstDifferences = append(b.FirstDifferences, scene.AlignedField{
+			b.FirstDifferences = append(b.FirstDifferences, nested.AlignedField{
 				Name:    strings.TrimSpace(name),
 				Text:    strconv.Itoa(b.plan.positions[i]),
 				Differs: true,
@@ -254,7 +254,7 @@ func (b *columnBuilder) nameDifferences(firsts firstDifferences) {
 
 func (b *columnBuilder) fillSlot(slot, at int, grid sequenceGrid, named []string) {
 	var differs map[string]bool
-	if b.Slots[slot].Relation == scene.Differs {
+	if b.Slots[slot].Relation == nested.Differs {
 		differs = differingFields(grid.entriesAt(at))
 	}
 	for row, node := range b.nodes {
@@ -264,13 +264,13 @@ func (b *columnBuilder) fillSlot(slot, at int, grid sequenceGrid, named []string
 		case !shown.IsAbsent:
 			b.values = append(b.values, slotValue{entry, differs, named, shown})
 		case entry.Kind != value.None:
-			shown.Summary = []scene.AlignedField{{Text: entry.Text}}
+			shown.Summary = []nested.AlignedField{{Text: entry.Text}}
 		}
 	}
 }
 
 // fillFold counts the entries of each row in a span, and lists the first ones.
-func (b *columnBuilder) fillFold(slot int, s positionSpan, grid sequenceGrid, relations []scene.Relation) {
+func (b *columnBuilder) fillFold(slot int, s positionSpan, grid sequenceGrid, relations []nested.Relation) {
 	listed := min(s.to-s.from, maxMembers)
 	var entries []value.Value
 	for _, row := range grid {
@@ -287,15 +287,15 @@ func (b *columnBuilder) fillFold(slot int, s positionSpan, grid sequenceGrid, re
 			count++
 			if i < listed {
 				name := strconv.Itoa(b.plan.positions[s.from+i])
-				differs := relations[s.from+i] == scene.Differs
-				shown.Fields = append(shown.Fields, scene.AlignedField{Name: name, Text: texts[row*listed+i], Differs: differs})
+				differs := relations[s.from+i] == nested.Differs
+				shown.Fields = append(shown.Fields, nested.AlignedField{Name: name, Text: texts[row*listed+i], Differs: differs})
 			}
 		}
 		if more := count - len(shown.Fields); more > 0 {
-			shown.Fields = append(shown.Fields, scene.AlignedField{Text: fmt.Sprintf("and %d more", more)})
+			shown.Fields = append(shown.Fields, nested.AlignedField{Text: fmt.Sprintf("and %d more", more)})
 		}
 		if count > 0 {
-			shown.Summary = []scene.AlignedField{{Text: sentences.Count(count, "entry", "entries")}}
+			shown.Summary = []nested.AlignedField{{Text: sentences.Count(count, "entry", "entries")}}
 		}
 	}
 }
@@ -303,7 +303,7 @@ func (b *columnBuilder) fillFold(slot int, s positionSpan, grid sequenceGrid, re
 // rankPositions returns the indexes of positions, ordered by how much each deserves a slot of its own. The needed
 // indexes come first, and the oldest entries and the blank slots come last. The result covers all positions up to
 // the last that is in use, and has at least room indexes. grid has the rows both before and after the step.
-func (p *columnPlan) rankPositions(needed []int, relations []scene.Relation, grid sequenceGrid, maxSlots int) (ranked []int) {
+func (p *columnPlan) rankPositions(needed []int, relations []nested.Relation, grid sequenceGrid, maxSlots int) (ranked []int) {
 	used := len(grid.longest())
 	isRanked := make([]bool, max(used, maxSlots))
 	for used > 0 && areAllEqual(append(grid.entriesAt(used-1), p.blank)) {
@@ -317,12 +317,12 @@ func (p *columnPlan) rankPositions(needed []int, relations []scene.Relation, gri
 			}
 		}
 	}
-	differing := slices.Index(relations, scene.Differs)
-	lacking := slices.Index(relations, scene.Shorter)
+	differing := slices.Index(relations, nested.Differs)
+	lacking := slices.Index(relations, nested.Shorter)
 	add(needed...)
 	add(lacking, differing-1, used-1, lacking-1)
 	for i := range used {
-		if relations[i] == scene.Differs {
+		if relations[i] == nested.Differs {
 			add(i)
 		}
 	}

@@ -5,7 +5,9 @@ import (
 	"strings"
 
 	"interleave/engine/recorded/internal/trace"
+	"interleave/engine/recording"
 	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/value"
 )
 
@@ -56,12 +58,12 @@ func (f *form) estimateLines() int {
 // comparisonTable returns a table that compares values across processes. It has the variables that the violated
 // property reads if they are known, and otherwise the values that the step changes. It returns nil if the nodes
 // themselves can be seen at a glance.
-func (d *drawing) comparisonTable(outline []scene.Node) *scene.Comparison {
+func (d *drawing) comparisonTable(outline []scene.Node) *nested.Comparison {
 	if len(d.Names) == 0 || !d.mayOverflowWindow() {
 		return nil
 	}
 	columns, omitted := d.comparedProcesses(outline)
-	table := &scene.Comparison{
+	table := &nested.Comparison{
 		Omitted:      omitted,
 		Grows:        d.isLast,
 		IsOfProperty: slices.ContainsFunc(d.after, func(v trace.Var) bool { return d.isRead(v.Name) && d.isDrawn(v) }),
@@ -69,7 +71,7 @@ func (d *drawing) comparisonTable(outline []scene.Node) *scene.Comparison {
 	for _, at := range columns {
 		table.Processes = append(table.Processes, d.Names[at])
 	}
-	var shared []scene.ComparedRow
+	var shared []nested.ComparedRow
 	for _, i := range d.variableOrder() {
 		name := d.after[i].Name
 		before := d.before[i].Value
@@ -89,7 +91,7 @@ func (d *drawing) comparisonTable(outline []scene.Node) *scene.Comparison {
 				parts = append(parts, trace.MemberPair{Before: was[at], After: is[at]})
 			}
 		}
-		var rows []scene.ComparedRow
+		var rows []nested.ComparedRow
 		if table.IsOfProperty {
 			rows = append(rows, comparedRow(name, parts, maxReadText))
 		} else {
@@ -125,7 +127,7 @@ func (d *drawing) belongsInComparison(variable string) bool {
 // that have values.
 func (d *drawing) comparedProcesses(outline []scene.Node) (columns []int, omitted []string) {
 	candidates := slices.DeleteFunc(slices.Clone(outline[:len(d.Names)]), func(n scene.Node) bool { return d.IsSilentProcess(n.Title) })
-	shown, rest := scene.ChooseNodes(candidates, d.actor, d.reads.variables, maxCompared)
+	shown, rest := recording.ChooseNodes(candidates, d.actor, d.reads.variables, maxCompared)
 	for _, n := range shown {
 		columns = append(columns, d.Positions[n.Title])
 	}
@@ -136,24 +138,24 @@ func (d *drawing) comparedProcesses(outline []scene.Node) (columns []int, omitte
 }
 
 // appendComparedRows appends a row for each path inside the parts at which one of them changes.
-func (d *drawing) appendComparedRows(rows []scene.ComparedRow, path string, parts []trace.MemberPair) []scene.ComparedRow {
+func (d *drawing) appendComparedRows(rows []nested.ComparedRow, path string, parts []trace.MemberPair) []nested.ComparedRow {
 	var keys []trace.MemberPair // the members that change, each from the first part in which it does
 	var parent value.Value
 	for _, m := range parts {
 		change := changeKind(m)
-		if change == scene.Unchanged {
+		if change == nested.Unchanged {
 			continue
 		}
-		if change == scene.Removed && d.Trace.Log {
+		if change == nested.Removed && d.Trace.Log {
 			continue // the line only omits the value
 		}
-		if change != scene.ChangedInside || !isComparedByMember(m) {
+		if change != nested.ChangedInside || !isComparedByMember(m) {
 			return append(rows, comparedRow(path, parts, maxComparedText))
 		}
 		parent = m.After
 		for _, inner := range trace.PairMembers(m.Before, m.After) {
 			isKnown := func(k trace.MemberPair) bool { return k.Key.Equal(inner.Key) }
-			if len(keys) <= maxComparedRows && changeKind(inner) != scene.Unchanged && !slices.ContainsFunc(keys, isKnown) {
+			if len(keys) <= maxComparedRows && changeKind(inner) != nested.Unchanged && !slices.ContainsFunc(keys, isKnown) {
 				keys = append(keys, inner)
 			}
 		}
@@ -182,15 +184,15 @@ func isComparedByMember(m trace.MemberPair) bool {
 	return m.After.Kind != value.Sequence || len(trace.SummarizeValue(m.Before, short)) > short || len(trace.SummarizeValue(m.After, short)) > short
 }
 
-func comparedRow(path string, parts []trace.MemberPair, limit int) scene.ComparedRow {
-	row := scene.ComparedRow{Path: path}
+func comparedRow(path string, parts []trace.MemberPair, limit int) nested.ComparedRow {
+	row := nested.ComparedRow{Path: path}
 	for _, m := range parts {
-		v := scene.ComparedValue{Changed: changeKind(m) != scene.Unchanged}
+		v := nested.ComparedValue{Changed: changeKind(m) != nested.Unchanged}
 		was, is := summarizeBothSides(m, limit)
 		v.Text = is
 		hasRoomForBoth := limit <= maxComparedText || len(was) <= maxComparedText
 		if hasRoomForBoth {
-			if changeKind(m) == scene.ChangedInside && m.After.Kind == value.Set && strings.Contains(was+is, "…") {
+			if changeKind(m) == nested.ChangedInside && m.After.Kind == value.Set && strings.Contains(was+is, "…") {
 				v.Text = describeSetDifference(m)
 			} else if v.Changed && m.Before.Kind != value.None {
 				v.Was = was
@@ -205,7 +207,7 @@ func comparedRow(path string, parts []trace.MemberPair, limit int) scene.Compare
 }
 
 // tellRowApart rewrites the texts of a row if two different values were shortened to the same text.
-func tellRowApart(row scene.ComparedRow, parts []trace.MemberPair) {
+func tellRowApart(row nested.ComparedRow, parts []trace.MemberPair) {
 	var values []value.Value
 	var texts []string
 	for i, m := range parts {

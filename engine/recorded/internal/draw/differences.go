@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/value"
 )
 
@@ -18,12 +18,12 @@ func (d firstDifferences) indexes() []int { return slices.Sorted(maps.Keys(d)) }
 // findFirstDifferences returns where each field of the entries first differs. Fields are tracked separately, so
 // that an early difference in a bookkeeping field does not hide a later conflict. A field that first differs only
 // from a blank slot is listed again where two written entries differ.
-func (p *columnPlan) findFirstDifferences(grid sequenceGrid, relations []scene.Relation) firstDifferences {
+func (p *columnPlan) findFirstDifferences(grid sequenceGrid, relations []nested.Relation) firstDifferences {
 	found := firstDifferences{}
 	hasDiffered := map[string]bool{}
 	hasConflicted := map[string]bool{}
 	for i, relation := range relations {
-		if relation != scene.Differs {
+		if relation != nested.Differs {
 			continue
 		}
 		entries := grid.entriesAt(i)

@@ -5,6 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded/internal/infer"
+	"interleave/engine/recording"
 )
 
 // A Drawer draws the states of a file in one setup. It is safe for concurrent use.
@@ -28,7 +29,7 @@ func New(layout *infer.Layout) *Drawer {
 
 // ForSetup returns a drawer of the same trace for a setup. It puts first what the violated property reads; property may
 // be nil. If layout is that of c, the two drawers share what they measure in the trace.
-func (c *Drawer) ForSetup(layout *infer.Layout, hidden map[string]bool, property *engine.Definition) *Drawer {
+func (c *Drawer) ForSetup(layout *infer.Layout, hidden map[string]bool, property *recording.Definition) *Drawer {
 	if layout != c.Layout {
 		c = New(layout)
 	}

@@ -5,17 +5,17 @@ import (
 
 	"interleave/engine/recorded/internal/infer"
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
 // A rankedEdit is a line of the box of a step's changes.
 type rankedEdit struct {
-	scene.Edit
+	nested.Edit
 	rank rank
 }
 
 // listEdits lists the changes of the step by their paths, the most telling first.
-func (d *drawing) listEdits(changes []trace.Change) (edits []scene.Edit) {
+func (d *drawing) listEdits(changes []trace.Change) (edits []nested.Edit) {
 	var all []rankedEdit
 	for _, c := range changes {
 		if !d.isDrawn(trace.Var{Name: c.Name, Value: c.After}) {
@@ -38,11 +38,11 @@ func (d *drawing) listEdits(changes []trace.Change) (edits []scene.Edit) {
 func (d *drawing) valueEdits(c trace.Change) (all []rankedEdit) {
 	ranking := d.ranking.inVariable(c)
 	for s := range d.smallestChanges(trace.MemberPair{Before: c.Before, After: c.After}) {
-		e := scene.Edit{Variable: d.Wrappers.OriginalVariable(c.Name), Path: s.pathFrom(c.Name), Change: changeKind(s.MemberPair)}
+		e := nested.Edit{Variable: d.Wrappers.OriginalVariable(c.Name), Path: s.pathFrom(c.Name), Change: changeKind(s.MemberPair)}
 		switch e.Change {
-		case scene.Added:
+		case nested.Added:
 			e.After = trace.SummarizeValue(s.After, trace.MaxEditText)
-		case scene.Removed:
+		case nested.Removed:
 			e.Before = trace.SummarizeValue(s.Before, trace.MaxEditText)
 		default:
 			e.Before, e.After = summarizeBothSides(s.MemberPair, trace.MaxEditText)
@@ -62,12 +62,12 @@ func (d *drawing) messageEdits(c trace.Change) (all []rankedEdit) {
 	captions := infer.CaptionsApart(slices.Concat(went, came, present), trace.MaxEditText/2)
 	rank := d.ranking.inVariable(c).rank(smallestChange{})
 	for i, l := range slices.Concat(went, came) {
-		e := scene.Edit{Variable: d.Wrappers.OriginalVariable(c.Name), Path: c.Name + l.Selector}
+		e := nested.Edit{Variable: d.Wrappers.OriginalVariable(c.Name), Path: c.Name + l.Selector}
 		if i < len(went) {
-			e.Change = scene.Removed
+			e.Change = nested.Removed
 			e.Before = describeEntry(l, captions[i])
 		} else {
-			e.Change = scene.Added
+			e.Change = nested.Added
 			e.After = describeEntry(l, captions[i])
 		}
 		all = append(all, rankedEdit{e, rank})

@@ -3,22 +3,22 @@ package draw
 import (
 	"interleave/engine/internal/prefix"
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/value"
 )
 
-func changeKind(m trace.MemberPair) scene.Change {
+func changeKind(m trace.MemberPair) nested.Change {
 	switch {
 	case m.Before.Equal(m.After):
-		return scene.Unchanged
+		return nested.Unchanged
 	case m.Before.Kind == value.None:
-		return scene.Added
+		return nested.Added
 	case m.After.Kind == value.None:
-		return scene.Removed
+		return nested.Removed
 	case trace.AreComparable(m.Before, m.After):
-		return scene.ChangedInside
+		return nested.ChangedInside
 	}
-	return scene.Replaced
+	return nested.Replaced
 }
 
 // shownValue returns the value that is drawn: the old one only if it has gone.

@@ -9,7 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/recorded/internal/infer"
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/value"
 )
 
@@ -265,7 +265,7 @@ func (c *changesAtPath) describe(path string) string {
 		members = fmt.Sprintf("%d members", c.count)
 	}
 	switch {
-	case c.first.isInSet() && changeKind(c.first.MemberPair) == scene.Added:
+	case c.first.isInSet() && changeKind(c.first.MemberPair) == nested.Added:
 		return members + " added to " + path
 	case c.first.isInSet():
 		return members + " removed from " + path

@@ -9,7 +9,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/scene"
+	"interleave/engine/recording"
+	"interleave/engine/scene/nested"
 	"interleave/engine/value"
 )
 
@@ -44,7 +45,7 @@ type propertyReads struct {
 var fieldInText = regexp.MustCompile(`\.([\pL_][\pL\pN_]*)|\["([\pL\pN_]+)"\]`)
 
 // newPropertyReads returns what a property reads. d may be nil.
-func newPropertyReads(d *engine.Definition) propertyReads {
+func newPropertyReads(d *recording.Definition) propertyReads {
 	if d == nil {
 		return propertyReads{}
 	}
@@ -173,9 +174,9 @@ func (c *Drawer) smallestChanges(m trace.MemberPair) iter.Seq[smallestChange] {
 // yieldSmallestChanges yields the changes inside the member at the end of way. It returns false once yield has.
 func (c *Drawer) yieldSmallestChanges(m trace.MemberPair, path []selection, yield func(smallestChange) bool) bool {
 	switch changeKind(m) {
-	case scene.Unchanged:
+	case nested.Unchanged:
 		return true
-	case scene.ChangedInside:
+	case nested.ChangedInside:
 		step := c.selectionIn(m.After)
 		for _, inner := range trace.PairMembers(m.Before, m.After) {
 			if inner.Before.Equal(inner.After) {

@@ -10,6 +10,7 @@ import (
 	"interleave/engine/recorded/internal/infer"
 	"interleave/engine/recorded/internal/trace"
 	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/value"
 )
 
@@ -72,7 +73,7 @@ func (d *drawing) drawScene() scene.Scene {
 	return scene.Scene{
 		Nodes:      d.nodes,
 		Edits:      d.listEdits(changes),
-		Comparison: sync.OnceValue(func() *scene.Comparison { return d.comparisonTable(outline()) }),
+		Comparison: sync.OnceValue(func() *nested.Comparison { return d.comparisonTable(outline()) }),
 		Aligned:    d.alignColumns(),
 		Outline:    outline,
 	}
@@ -226,11 +227,11 @@ func (d *drawing) addChannel(name string, before, after map[string][]infer.Messa
 	}
 }
 
-func (d *drawing) addPlace(node *scene.Node, s trackedValue, tree scene.Tree) {
+func (d *drawing) addPlace(node *scene.Node, s trackedValue, tree nested.Tree) {
 	variable := d.Wrappers.OriginalVariable(s.variable)
 	tree.Key = variable
 	tree.Since = d.log.lastChange(s, d.step)
-	if tree.Layout == scene.Fields {
+	if tree.Layout == nested.Fields {
 		for i := range tree.Members {
 			s.field = tree.Members[i].Key
 			tree.Members[i].Since = d.log.lastChange(s, d.step)
@@ -244,7 +245,7 @@ func (d *drawing) addPlace(node *scene.Node, s trackedValue, tree scene.Tree) {
 		Tree:      &tree,
 		Cells:     d.cellKeys(s.variable, s.process),
 		Was:       d.formerPlaces(s),
-		Essential: tree.Change != scene.Unchanged || d.isRead(s.variable) || showsOnSmallScreen(node.Places, tree.Layout),
+		Essential: tree.Change != nested.Unchanged || d.isRead(s.variable) || showsOnSmallScreen(node.Places, tree.Layout),
 	})
 }
 
@@ -271,12 +272,12 @@ func (d *drawing) formerPlaces(s trackedValue) (was []string) {
 
 // showsOnSmallScreen reports whether a small screen shows a node's next place even if it has not changed. That
 // holds for the first few places, the first sequence and the first list of messages. before has the earlier places.
-func showsOnSmallScreen(before []scene.Place, layout scene.Layout) bool {
+func showsOnSmallScreen(before []scene.Place, layout nested.Layout) bool {
 	if len(before) < maxEssentials {
 		return true
 	}
 	hasLayout := func(p scene.Place) bool { return p.Tree.Layout == layout }
-	return (layout == scene.Sequence || layout == scene.Mail) && !slices.ContainsFunc(before, hasLayout)
+	return (layout == nested.Sequence || layout == nested.Mail) && !slices.ContainsFunc(before, hasLayout)
 }
 
 // cellKeys returns the keys of the cells that have the part of a variable at one node.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/value"
 )
 
@@ -48,14 +48,14 @@ func (g sequenceGrid) entriesAt(i int) (entries []value.Value) {
 }
 
 // relations returns how the rows compare at each position.
-func (g sequenceGrid) relations() []scene.Relation {
-	all := make([]scene.Relation, len(g[0]))
+func (g sequenceGrid) relations() []nested.Relation {
+	all := make([]nested.Relation, len(g[0]))
 	for i := range all {
 		switch entries := g.entriesAt(i); {
 		case !areAllEqual(entries):
-			all[i] = scene.Differs
+			all[i] = nested.Differs
 		case len(entries) > 0 && len(entries) < len(g):
-			all[i] = scene.Shorter
+			all[i] = nested.Shorter
 		}
 	}
 	return all
@@ -75,16 +75,16 @@ func (g sequenceGrid) longest() []value.Value {
 }
 
 // relation returns how the rows compare as a whole.
-func (g sequenceGrid) relation() scene.Relation {
+func (g sequenceGrid) relation() nested.Relation {
 	longest := g.longest()
-	relation := scene.Same
+	relation := nested.Same
 	for _, row := range g {
 		row = trimVacant(row)
 		if !trace.HasPrefix(longest, row) {
-			return scene.Differs
+			return nested.Differs
 		}
 		if len(row) < len(longest) {
-			relation = scene.Shorter
+			relation = nested.Shorter
 		}
 	}
 	return relation

@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/value"
 )
 
@@ -203,7 +203,7 @@ type slotValue struct {
 	value   value.Value
 	differs map[string]bool // the fields that differ between the rows of its slot
 	named   []string        // the fields that differ in this slot for the first time
-	shown   *scene.AlignedValue
+	shown   *nested.AlignedValue
 }
 
 // differingFields returns the fields in which some values are not all equal.
@@ -240,9 +240,9 @@ func (f slotFormat) describe(all []slotValue) {
 				short[name] = trace.ShortenApart(field, f.letters)
 				long[name] = trace.ShortenApart(field, trace.MaxLeaf)
 			}
-			v.shown.Fields = append(v.shown.Fields, scene.AlignedField{Name: name, Text: long[name][i], Differs: v.differs[name]})
+			v.shown.Fields = append(v.shown.Fields, nested.AlignedField{Name: name, Text: long[name][i], Differs: v.differs[name]})
 			if slices.Contains(chosen, name) {
-				v.shown.Summary = append(v.shown.Summary, scene.AlignedField{
+				v.shown.Summary = append(v.shown.Summary, nested.AlignedField{
 					Name:    records[i].shortName(name),
 					Text:    short[name][i],
 					Differs: v.differs[name],

@@ -5,7 +5,7 @@ import (
 
 	"interleave/engine/recorded/internal/infer"
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/value"
 )
 
@@ -24,26 +24,26 @@ type treeBuilder struct {
 }
 
 // buildTree lays out a member. level counts the open values around it.
-func (b *treeBuilder) buildTree(m trace.MemberPair, f *form, level int) scene.Tree {
+func (b *treeBuilder) buildTree(m trace.MemberPair, f *form, level int) nested.Tree {
 	b.nodes++
 	v := shownValue(m)
-	t := scene.Tree{Layout: f.chooseLayout(v), Change: changeKind(m)}
-	if t.Change == scene.Replaced {
+	t := nested.Tree{Layout: f.chooseLayout(v), Change: changeKind(m)}
+	if t.Change == nested.Replaced {
 		t.Was, _ = summarizeBothSides(m, trace.MaxSummary)
 	}
-	isSummarized := b.nodes > maxTreeNodes && t.Change != scene.ChangedInside
-	if t.Layout == scene.Leaf || isSummarized {
-		t.Layout = scene.Leaf
+	isSummarized := b.nodes > maxTreeNodes && t.Change != nested.ChangedInside
+	if t.Layout == nested.Leaf || isSummarized {
+		t.Layout = nested.Leaf
 		_, t.Text = summarizeBothSides(trace.MemberPair{Before: m.Before, After: v}, leafTextLimit(v))
 		return t
 	}
-	if t.Change != scene.ChangedInside {
+	if t.Change != nested.ChangedInside {
 		m.Before = v
 		m.After = v
 	}
 	members := trace.PairMembers(m.Before, m.After)
-	hasChanged := func(i int) bool { return changeKind(members[i]) != scene.Unchanged }
-	from, to := visibleMemberRange(len(members), t.Layout == scene.Sequence, hasChanged)
+	hasChanged := func(i int) bool { return changeKind(members[i]) != nested.Unchanged }
+	from, to := visibleMemberRange(len(members), t.Layout == nested.Sequence, hasChanged)
 	for _, inner := range members[from:to] {
 		t.Members = append(t.Members, b.buildMember(inner, f.memberForm(inner.Key.Text), t.Layout, level+1))
 	}
@@ -51,7 +51,7 @@ func (b *treeBuilder) buildTree(m trace.MemberPair, f *form, level int) scene.Tr
 	if from > 0 {
 		t.Members[0].Skipped = from
 	}
-	if t.Layout == scene.Sequence {
+	if t.Layout == nested.Sequence {
 		slot := f.memberForm("")
 		folds := !slot.isShort() && slot.isFolded(t.Layout, level+1)
 		t.Width, t.Lines = slot.boxSize(folds)
@@ -72,24 +72,24 @@ func leafTextLimit(v value.Value) int {
 
 // buildMember lays out a member in one of three ways: as one text, as a folded tree, or as an open
 // tree. parent is the layout of the value that contains it.
-func (b *treeBuilder) buildMember(m trace.MemberPair, f *form, parent scene.Layout, level int) scene.Tree {
-	var t scene.Tree
+func (b *treeBuilder) buildMember(m trace.MemberPair, f *form, parent nested.Layout, level int) nested.Tree {
+	var t nested.Tree
 	v := shownValue(m)
 	isShortCollection := v.HasMembers() && f.depth > 0 && f.isShort() // such as <<1, 2>>; a word has depth 0
 	switch {
-	case isShortCollection && parent != scene.Fields:
-		t = scene.Tree{Change: changeKind(m), Text: trace.SummarizeValue(v, trace.MaxSummary)}
-		if t.Change == scene.ChangedInside || t.Change == scene.Replaced {
-			t.Change = scene.Replaced
+	case isShortCollection && parent != nested.Fields:
+		t = nested.Tree{Change: changeKind(m), Text: trace.SummarizeValue(v, trace.MaxSummary)}
+		if t.Change == nested.ChangedInside || t.Change == nested.Replaced {
+			t.Change = nested.Replaced
 			t.Was = trace.SummarizeValue(m.Before, trace.MaxSummary)
 		}
 	case len(v.Items) > 0 && f.isFolded(parent, level):
 		t = b.buildTree(m, f, 0)
-		if t.Layout != scene.Leaf {
+		if t.Layout != nested.Leaf {
 			t.Folds = true
-			t.Open = t.Change != scene.Unchanged && t.Change != scene.Removed
+			t.Open = t.Change != nested.Unchanged && t.Change != nested.Removed
 			t.Text = trace.SummarizeValue(v, trace.MaxSummary)
-			if parent == scene.Sequence {
+			if parent == nested.Sequence {
 				t.Text = previewRecord(v)
 			}
 		}
@@ -126,37 +126,37 @@ func visibleMemberRange(n int, prefersEnd bool, hasChanged func(i int) bool) (fr
 
 // buildMessageTree lays out the messages of a channel that are drawn in one node. Those that the
 // step has removed are still listed, marked as removed.
-func (b *treeBuilder) buildMessageTree(before, after []infer.Message, f *form) scene.Tree {
+func (b *treeBuilder) buildMessageTree(before, after []infer.Message, f *form) nested.Tree {
 	const maxReserved = 3
-	t := scene.Tree{Layout: scene.Mail, Lines: min(f.longest, maxReserved)}
+	t := nested.Tree{Layout: nested.Mail, Lines: min(f.longest, maxReserved)}
 	type marked struct {
 		infer.Message
-		change scene.Change
+		change nested.Change
 	}
 	var all []marked
 	came := infer.SubtractMessages(after, before)
 	for _, l := range infer.SubtractMessages(before, after) {
-		all = append(all, marked{l, scene.Removed})
+		all = append(all, marked{l, nested.Removed})
 	}
 	for _, l := range infer.SubtractMessages(after, came) {
-		all = append(all, marked{l, scene.Unchanged})
+		all = append(all, marked{l, nested.Unchanged})
 	}
 	for _, l := range came {
-		all = append(all, marked{l, scene.Added})
+		all = append(all, marked{l, nested.Added})
 	}
-	if slices.ContainsFunc(all, func(m marked) bool { return m.change != scene.Unchanged }) {
-		t.Change = scene.ChangedInside
+	if slices.ContainsFunc(all, func(m marked) bool { return m.change != nested.Unchanged }) {
+		t.Change = nested.ChangedInside
 	}
 	if len(all) > maxMembers { // put the changed messages last, so that the limit does not hide them
 		rank := func(m marked) int {
-			if m.change == scene.Unchanged {
+			if m.change == nested.Unchanged {
 				return 0
 			}
 			return 1
 		}
 		slices.SortStableFunc(all, func(a, b marked) int { return rank(a) - rank(b) })
 	}
-	from, to := visibleMemberRange(len(all), true, func(i int) bool { return all[i].change != scene.Unchanged })
+	from, to := visibleMemberRange(len(all), true, func(i int) bool { return all[i].change != nested.Unchanged })
 	var visible []infer.Message
 	for _, l := range all[from:to] {
 		visible = append(visible, l.Message)
@@ -164,7 +164,7 @@ func (b *treeBuilder) buildMessageTree(before, after []infer.Message, f *form) s
 	captions := infer.CaptionsApart(visible, trace.MaxSummary)
 	for i, l := range all[from:to] {
 		item := b.buildTree(trace.MemberPair{Before: l.Body, After: l.Body}, f.memberForm(""), 0)
-		item.Folds = item.Layout != scene.Leaf
+		item.Folds = item.Layout != nested.Leaf
 		item.Change = l.change
 		item.Text = captions[i]
 		item.Route = l.RouteText()
@@ -197,13 +197,13 @@ func slotsInLine(width int) int {
 
 // unfoldedMemberLimit returns how many unchanged members of a value are shown before the others
 // fold.
-func unfoldedMemberLimit(t scene.Tree, f *form) int {
+func unfoldedMemberLimit(t nested.Tree, f *form) int {
 	switch member := f.memberForm(""); t.Layout {
-	case scene.Sequence:
+	case nested.Sequence:
 		linesPerSlot := max(1, t.Lines)
 		rows := max(2, maxOpenLines/linesPerSlot)
 		return rows * slotsInLine(t.Width)
-	case scene.Group, scene.Pairs:
+	case nested.Group, nested.Pairs:
 		if member.isShort() {
 			return maxOpenLines * slotsInLine(member.width)
 		}
@@ -217,21 +217,21 @@ func unfoldedMemberLimit(t scene.Tree, f *form) int {
 
 // foldUnchangedMembers folds away the unchanged members that do not fit into room, which is a number of members. A
 // sequence or a list of messages keeps its last members visible, and other values keep their first.
-func foldUnchangedMembers(t *scene.Tree, maxMembers int) {
+func foldUnchangedMembers(t *nested.Tree, maxMembers int) {
 	if len(t.Members) <= maxMembers+1 { // the fold takes a line, too
 		return
 	}
 	for _, m := range t.Members {
-		if m.Change != scene.Unchanged {
+		if m.Change != nested.Unchanged {
 			maxMembers--
 		}
 	}
 	members := slices.All(t.Members)
-	if t.Layout == scene.Sequence || t.Layout == scene.Mail {
+	if t.Layout == nested.Sequence || t.Layout == nested.Mail {
 		members = slices.Backward(t.Members)
 	}
 	for i := range members {
-		if m := &t.Members[i]; m.Change == scene.Unchanged {
+		if m := &t.Members[i]; m.Change == nested.Unchanged {
 			m.Tucked = maxMembers <= 0
 			maxMembers--
 		}

@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/value"
 )
 
@@ -120,18 +120,18 @@ func (f *form) memberForm(name string) *form {
 }
 
 // chooseLayout returns how a value of this form arranges its members.
-func (f *form) chooseLayout(v value.Value) scene.Layout {
+func (f *form) chooseLayout(v value.Value) nested.Layout {
 	switch {
 	case !v.HasMembers():
-		return scene.Leaf
+		return nested.Leaf
 	case v.Kind == value.Set:
-		return scene.Group
+		return nested.Group
 	case v.Kind == value.Sequence && !f.kinds[value.Map]:
-		return scene.Sequence
+		return nested.Sequence
 	case f.fields == nil && f.members != nil && f.members.isShort():
-		return scene.Pairs
+		return nested.Pairs
 	}
-	return scene.Fields
+	return nested.Fields
 }
 
 // isShort reports whether every value of the form is a word, or a short tuple or set of words.
@@ -140,12 +140,12 @@ func (f *form) isShort() bool {
 }
 
 // isFolded reports whether a value of this form is folded, as a member at a level of an open value.
-func (f *form) isFolded(parent scene.Layout, level int) bool {
+func (f *form) isFolded(parent nested.Layout, level int) bool {
 	const maxCardRows, maxOpenRows = 3, 4
 	switch {
 	case f.depth == 0:
 		return false
-	case parent != scene.Fields:
+	case parent != nested.Fields:
 		return f.depth > 1 || f.longest > maxCardRows || level > 2
 	case f.fields != nil || f.kinds[value.Map] && f.depth > 1:
 		return f.leaves > maxOpenRows || level > 1

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine"
 	"interleave/engine/recorded/internal/trace"
+	"interleave/engine/recording"
 )
 
 // maxOperators limits how many definitions are followed to find the variables that a property reads.
@@ -38,7 +38,7 @@ var (
 
 // DefinitionOfProperty returns the definition of the property that a trace violates, or nil if the
 // specifications lack it, or the .cfg files disagree about it. If the trace violates several, it has the text of each.
-func (s Specs) DefinitionOfProperty(t *Run) *engine.Definition {
+func (s Specs) DefinitionOfProperty(t *Run) *recording.Definition {
 	if t == nil || t.Finding.Property == "" || !t.HasViolation() {
 		return nil
 	}
@@ -57,7 +57,7 @@ func (s Specs) DefinitionOfProperty(t *Run) *engine.Definition {
 			used = slices.Delete(used, i, i+1)
 		}
 	}
-	d := &engine.Definition{Name: strings.Join(names, ", "), Text: strings.Join(texts, "\n"), Variables: w.variables}
+	d := &recording.Definition{Name: strings.Join(names, ", "), Text: strings.Join(texts, "\n"), Variables: w.variables}
 	for _, o := range used {
 		d.Operators = append(d.Operators, o.text)
 	}
@@ -67,17 +67,17 @@ func (s Specs) DefinitionOfProperty(t *Run) *engine.Definition {
 
 // FormulaAsDefinition returns the formula that violates the invariant if it is too long for a headline, or nil. The
 // definition has no name.
-func (t *Run) FormulaAsDefinition() *engine.Definition {
+func (t *Run) FormulaAsDefinition() *recording.Definition {
 	const maxInHeadline, maxShown = 80, 4000
 	if len(t.formula) <= maxInHeadline {
 		return nil
 	}
-	return &engine.Definition{Text: trace.ShortenText(strings.TrimSpace(t.formula), maxShown), Variables: t.formulaVariables()}
+	return &recording.Definition{Text: trace.ShortenText(strings.TrimSpace(t.formula), maxShown), Variables: t.formulaVariables()}
 }
 
 // WholeFormula returns the formula that violates the invariant, however long it is. Its text is empty if the file has none.
-func (t *Run) WholeFormula() *engine.Definition {
-	return &engine.Definition{Text: t.formula, Variables: t.formulaVariables()}
+func (t *Run) WholeFormula() *recording.Definition {
+	return &recording.Definition{Text: t.formula, Variables: t.formulaVariables()}
 }
 
 // formulaVariables returns the variables in the formula that violates the invariant, in their order.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/sentences"
 )
 
@@ -13,7 +14,7 @@ const maxAlignedRows = 14
 
 // drawAligned draws the aligned columns, which compare the processes of a trace. It stops before the column that
 // would exceed maxAlignedRows. It returns the y below the drawing, and the columns that it has drawn.
-func (p *pen) drawAligned(y int, s subject, nodes []scene.Node) (int, []scene.AlignedColumn) {
+func (p *pen) drawAligned(y int, s subject, nodes []scene.Node) (int, []nested.AlignedColumn) {
 	all := s.diagram.Scene.Aligned
 	rows := 0
 	for i, column := range all {
@@ -27,7 +28,7 @@ func (p *pen) drawAligned(y int, s subject, nodes []scene.Node) (int, []scene.Al
 	return y, all
 }
 
-func (p *pen) drawAlignedColumn(y int, s subject, column scene.AlignedColumn, nodes []scene.Node) int {
+func (p *pen) drawAlignedColumn(y int, s subject, column nested.AlignedColumn, nodes []scene.Node) int {
 	sign := s.diagram.AlignedSign(column)
 	used := p.drawLine(placesLeft, y, placesWidth/2, style{bold, 18, ink}, column.Path) + gap
 	signStyle := style{regular, smallest, signColour(sign)}
@@ -38,7 +39,7 @@ func (p *pen) drawAlignedColumn(y int, s subject, column scene.AlignedColumn, no
 		each = min(each, placesWidth/3)
 		for i, slot := range column.Slots {
 			head := style{regular, smallest, dim}
-			if slot.Relation == scene.Differs {
+			if slot.Relation == nested.Differs {
 				head = style{bold, smallest, violet}
 				slot.Name = "≠ " + slot.Name
 			}
@@ -65,7 +66,7 @@ func (p *pen) drawAlignedColumn(y int, s subject, column scene.AlignedColumn, no
 var valueStyle = style{regular, smallest, ink}
 
 // alignedLines returns the fields of a value in one line if they fit, and otherwise in several.
-func (p *pen) alignedLines(width int, isEntry bool, v scene.AlignedValue) []string {
+func (p *pen) alignedLines(width int, isEntry bool, v nested.AlignedValue) []string {
 	var fields []string
 	for _, f := range v.Summary {
 		fields = append(fields, strings.TrimSpace(f.Name+" "+f.Text))
@@ -78,7 +79,7 @@ func (p *pen) alignedLines(width int, isEntry bool, v scene.AlignedValue) []stri
 }
 
 // drawAlignedValue draws a value in the colours of the page. The value has a border if the step has changed it.
-func (p *pen) drawAlignedValue(b box, slot scene.AlignedSlot, v scene.AlignedValue, lines []string) {
+func (p *pen) drawAlignedValue(b box, slot nested.AlignedSlot, v nested.AlignedValue, lines []string) {
 	inside := memoryFill
 	letters := valueStyle
 	switch {
@@ -87,7 +88,7 @@ func (p *pen) drawAlignedValue(b box, slot scene.AlignedSlot, v scene.AlignedVal
 		letters.colour = dim
 	case slot.IsFold:
 		inside = plainFill
-	case slot.Relation == scene.Differs:
+	case slot.Relation == nested.Differs:
 		inside = waitFill
 	}
 	if v.Changed {
@@ -103,7 +104,7 @@ func (p *pen) drawAlignedValue(b box, slot scene.AlignedSlot, v scene.AlignedVal
 }
 
 // drawEdits lists the first changes of the step, and returns the y below them.
-func (p *pen) drawEdits(y int, edits []scene.Edit) int {
+func (p *pen) drawEdits(y int, edits []nested.Edit) int {
 	const most = 4
 	if len(edits) > 0 {
 		p.drawLine(margin, y, nameWidth-gap, style{bold, 18, ink}, "Changes")
@@ -118,11 +119,11 @@ func (p *pen) drawEdits(y int, edits []scene.Edit) int {
 }
 
 // describeEdit returns a change in words. A sign would make the removal of a 3 look like a negative number.
-func describeEdit(e scene.Edit) string {
+func describeEdit(e nested.Edit) string {
 	switch e.Change {
-	case scene.Added:
+	case nested.Added:
 		return e.Path + ": " + e.After + " added"
-	case scene.Removed:
+	case nested.Removed:
 		return e.Path + ": " + e.Before + " removed"
 	}
 	return e.Path + ": " + e.Before + " → " + e.After

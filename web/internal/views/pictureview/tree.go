@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/engine/sentences"
 )
 
@@ -47,10 +48,10 @@ func (p *pen) drawFile(y int, s subject) int {
 
 // withoutAligned returns the nodes without the variables that the columns already show. It drops a node that has no
 // variables left.
-func withoutAligned(nodes []scene.Node, columns []scene.AlignedColumn) (rest []scene.Node) {
+func withoutAligned(nodes []scene.Node, columns []nested.AlignedColumn) (rest []scene.Node) {
 	for _, n := range nodes {
 		n.Places = slices.DeleteFunc(slices.Clone(n.Places), func(place scene.Place) bool {
-			return place.Tree == nil || slices.ContainsFunc(columns, func(c scene.AlignedColumn) bool { return c.Path == place.Title })
+			return place.Tree == nil || slices.ContainsFunc(columns, func(c nested.AlignedColumn) bool { return c.Path == place.Title })
 		})
 		if len(n.Places) > 0 {
 			rest = append(rest, n)
@@ -98,7 +99,7 @@ func (p *pen) drawVariables(x, y, width int, s subject, n scene.Node) int {
 
 // isDeciding reports whether the step changes a variable, or the violated property reads it.
 func (s subject) isDeciding(place scene.Place) bool {
-	return place.Tree.Change != scene.Unchanged || slices.Contains(s.readVariables(), place.Tree.Key)
+	return place.Tree.Change != nested.Unchanged || slices.Contains(s.readVariables(), place.Tree.Key)
 }
 
 // differingVariables returns the set of the variables that do not have the same value in all nodes.
@@ -129,7 +130,7 @@ func (p *pen) drawVariable(x, y, width int, place scene.Place) int {
 	}
 	lines := p.wrap(width-indent, maxValueLines, large, value)
 	bottom := top + len(lines)*large.lineHeight() + 5
-	if place.Tree.Change != scene.Unchanged {
+	if place.Tree.Change != nested.Unchanged {
 		p.fill(box{x - gap, y + 1, width + 2*gap, bottom - y - 2}, radius, memoryFill)
 	}
 	p.drawLine(x, y+5, width, small, place.Title)

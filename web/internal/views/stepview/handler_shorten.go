@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine/address"
 	"interleave/engine/explore"
+	"interleave/engine/recording"
 	"interleave/engine/sentences"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
@@ -26,7 +27,7 @@ type violation struct {
 // the property in the step's headline.
 func (h *Handler) findViolation(a address.Address, property string) (violation, error) {
 	a = h.resolve(a).Shown
-	if !a.Scenario.Origin.HasProperties() {
+	if !recording.Of(a.Scenario).Origin.HasProperties() {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: "This file has no properties, so other interleavings cannot be checked."}
 	}

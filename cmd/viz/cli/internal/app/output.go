@@ -13,6 +13,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/export/runjson"
+	"interleave/engine/recording"
 	"interleave/engine/sentences"
 )
 
@@ -137,7 +138,7 @@ func SignIfApplicable(sign, inapplicable string) string {
 // returns text alone: there the user cannot choose events, and a code like s2 could be mistaken for a
 // process.
 func PrefixWithEventCode(s *engine.Scenario, e engine.EventInfo, text string) string {
-	if !s.Origin.CanBranch() {
+	if !recording.Of(s).Origin.CanBranch() {
 		return text
 	}
 	return e.Code + "  " + text

@@ -20,6 +20,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/explore"
 	"interleave/engine/explore/ask"
+	"interleave/engine/recording"
 	"interleave/engine/verdict"
 )
 
@@ -158,7 +159,7 @@ func runCheck(p *app.Program, cmd *cobra.Command, o checkOptions, args []string)
 		if c, err = answerQuestion(p, cmd, o, at); err != nil {
 			return err
 		}
-	case at.Scenario.Origin == engine.OriginLog: // one run without properties, so there is nothing to search
+	case recording.Of(at.Scenario).Origin == recording.OriginLog: // one run without properties, so there is nothing to search
 		steps := len(at.Scenario.Run)
 		result := explore.Result{
 			States:      steps + 1,
@@ -201,14 +202,14 @@ func (c checkResult) exitError() error {
 		return app.ExitError(app.ExitUnknown)
 	}
 	_, hasFinding := c.graphViolationStatus()
-	isUnknown := c.isOpen() || c.result.Simulation != nil || c.at.Scenario.MayBeCounterexample
+	isUnknown := c.isOpen() || c.result.Simulation != nil || recording.Of(c.at.Scenario).MayBeCounterexample
 	return app.ExitErrorFor(hasFinding || c.isViolated(), isUnknown)
 }
 
 // partialGraphLacksAnswer reports whether --ask found no matching state in a state graph that is
 // known to be incomplete. The missing part may have one, so the answer is unknown.
 func (c checkResult) partialGraphLacksAnswer() bool {
-	if c.question == nil || c.at.Setup.Coverage() != engine.CoveragePartial {
+	if c.question == nil || recording.CoverageOf(c.at.Setup) != recording.CoveragePartial {
 		return false
 	}
 	return !slices.ContainsFunc(c.result.Answers, explore.Answer.Found)
@@ -218,15 +219,15 @@ func (c checkResult) partialGraphLacksAnswer() bool {
 // also occurs in this setup. If so, status is the line to print. ok is false with --ask.
 func (c checkResult) graphViolationStatus() (status string, ok bool) {
 	s := c.at.Scenario
-	if s.Finding == nil || c.question != nil {
+	if recording.Of(s).Finding == nil || c.question != nil {
 		return "", false
 	}
 	run := analysis.Replay(address.Of(s, c.at.Setup, s.Run))
 	if run.Status() == analysis.Violated {
 		return run.Summary(), true
 	}
-	a, _ := c.result.Answer(s.Finding.Property)
-	return fmt.Sprintf("%s: %s", analysis.Violated, s.Finding.Title), a.Verdict == engine.Reached
+	a, _ := c.result.Answer(recording.Of(s).Finding.Property)
+	return fmt.Sprintf("%s: %s", analysis.Violated, recording.Of(s).Finding.Title), a.Verdict == engine.Reached
 }
 
 // judge returns the verdict on an answer, as the Check page has it.
@@ -295,7 +296,7 @@ func answerQuestion(p *app.Program, cmd *cobra.Command, o checkOptions, at addre
 	if err != nil {
 		return c, err
 	}
-	if at.Scenario.Origin.CanBranch() {
+	if recording.Of(at.Scenario).Origin.CanBranch() {
 		return searchSetup(p, cmd, o, at, question), nil
 	}
 	// The file has a single recorded run, so other orders of its events cannot be tried.

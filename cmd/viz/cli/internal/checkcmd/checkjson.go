@@ -8,6 +8,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/export/runjson"
+	"interleave/engine/recording"
 	"interleave/engine/report/fix"
 )
 
@@ -116,9 +117,9 @@ func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 	if foundNothing || a.Finish != engine.NoFinish || a.Inapplicable != "" {
 		j.Reason = c.result.Sentence(a)
 	}
-	if a.Verdict == engine.NotReached && c.at.Scenario.Origin == engine.OriginGraph {
+	if a.Verdict == engine.NotReached && recording.Of(c.at.Scenario).Origin == recording.OriginGraph {
 		j.Reason = "not in this file"
-		if c.at.Setup.Coverage() == engine.CoveragePartial {
+		if recording.CoverageOf(c.at.Setup) == recording.CoveragePartial {
 			j.Verdict = engine.Unknown
 		}
 	}

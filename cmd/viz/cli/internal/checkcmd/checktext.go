@@ -13,6 +13,7 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/explore/ask"
 	"interleave/engine/explore/results"
+	"interleave/engine/recording"
 	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict"
@@ -40,11 +41,11 @@ func (c checkResult) Text() string {
 	case c.question != nil:
 		c.writeAskAnswer(&out)
 		return out.String()
-	case !s.Origin.CanBranch(): // a file with a single run: print the verdict that the file states
+	case !recording.Of(s).Origin.CanBranch(): // a file with a single run: print the verdict that the file states
 		out.WriteEscaped(s.Title)
 		out.WriteEscaped("status: ", analysis.Replay(address.Of(s, c.at.Setup, s.Run)).Summary())
 		return out.String()
-	case s.Origin == engine.OriginGraph:
+	case recording.Of(s).Origin == recording.OriginGraph:
 		c.writeGraphSummary(&out)
 		return out.String()
 	}
@@ -262,7 +263,7 @@ func (c checkResult) writeGraphSummary(out *app.TextBuilder) {
 		}
 	}
 	out.WriteLine(size)
-	out.WriteLine(sentences.Coverage(c.at.Setup.Coverage()))
+	out.WriteLine(sentences.Coverage(recording.CoverageOf(c.at.Setup)))
 	for _, a := range r.Answers {
 		if a.Verdict != engine.Reached {
 			continue
@@ -305,7 +306,7 @@ func (c checkResult) writeAskAnswer(out *app.TextBuilder) {
 
 // askAnswerSentence returns the answer to the question of --ask.
 func (c checkResult) askAnswerSentence() string {
-	if c.at.Scenario.Origin.CanBranch() {
+	if recording.Of(c.at.Scenario).Origin.CanBranch() {
 		return ask.SaysIn(c.at.Setup, c.result)
 	}
 	step := -1

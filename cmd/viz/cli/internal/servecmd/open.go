@@ -26,6 +26,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/recorded"
+	"interleave/engine/recording"
 	"interleave/web"
 )
 
@@ -190,7 +191,7 @@ func runOpen(p *app.Program, cmd *cobra.Command, o serveOptions) error {
 	if status == portAcceptsUploads && o.traces == nil {
 		return show("http://" + o.addr + o.firstPath)
 	}
-	if status == portAcceptsUploads && !o.traces.Scenario.Fleeting {
+	if status == portAcceptsUploads && !recording.Of(o.traces.Scenario).Fleeting {
 		switch link, err := uploadFiles(ctx, o.addr, o.traces.Files); {
 		case err == nil:
 			return show(link + o.traces.LinkSuffix)

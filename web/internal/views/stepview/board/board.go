@@ -7,6 +7,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/recording"
 	"interleave/engine/render/diagram"
 	"interleave/engine/report/fix"
 	"interleave/engine/scene"
@@ -166,7 +167,7 @@ func OfFile(r *steprun.Run, next []Event, filter VariableFilter) Board {
 	drawn, o := diagramCopyAndOptions(r)
 	o.OmitsEdits = true
 	o.Since = func(n int) templ.Component { return lastChangeLink(r.Addr().Step, n) }
-	if r.Addr().Scenario.Origin == engine.OriginGraph {
+	if recording.Of(r.Addr().Scenario).Origin == recording.OriginGraph {
 		addEventButtons(r, next, &drawn, &o)
 	}
 	o.Tools = filter(r, &drawn)

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
+	"interleave/engine/recording"
 	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
 	"interleave/engine/sentences"
@@ -57,7 +58,7 @@ func newDiagramSide(rp steprun.Pair, i int, next []Event, parting Parting, filte
 	apart := compare.Cells(rp.A.After(), rp.B.After())
 	o.Label = "the system, " + r.Caption()
 	o.Apart = func(key string) bool { return slices.Contains(apart, key) }
-	if r.Addr().Scenario.Origin.CanBranch() {
+	if recording.Of(r.Addr().Scenario).Origin.CanBranch() {
 		addEventButtons(r, next, &drawn, &o)
 	}
 	if r.Offers(steprun.WithVariables) {

@@ -1,7 +1,7 @@
 package headline
 
 import (
-	"interleave/engine"
+	"interleave/engine/recording"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
@@ -13,11 +13,11 @@ func fileHeadline(r *steprun.Run, at steprun.Position, facts Facts) Headline {
 	told := r.BareCommentary().Banner(r.Diagram())
 	h := composeHeadline(r, at, told.Text, bannerVerdict(told))
 	h.skipReason = told.Skipped
-	if r.Addr().Scenario.Origin != engine.OriginGraph {
+	if recording.Of(r.Addr().Scenario).Origin != recording.OriginGraph {
 		switch first := r.FirstViolationStep(); {
 		case r.Offers(steprun.WithWayToPair):
 			h.addButton("main-button", "Compare versions", r.OtherPairViewLink(""))
-		case first > r.Addr().Step && !r.Addr().Scenario.MayLackViolation():
+		case first > r.Addr().Step && !recording.Of(r.Addr().Scenario).MayLackViolation():
 			h.addButton("main-button", "Watch it fail", page.Link{Href: r.Places().Href(r.Addr().At(first)) + places.WatchFragment})
 		}
 		return h

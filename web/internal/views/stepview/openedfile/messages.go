@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine/recorded"
 	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/web/internal/steprun"
 )
 
@@ -46,7 +47,7 @@ func newMessageMenu(r *steprun.Run) (m messageMenu) {
 
 func drawsAsMessages(s scene.Scene, variable string) bool {
 	return slices.ContainsFunc(s.Nodes, func(n scene.Node) bool {
-		return slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Title == variable && p.Tree.Layout == scene.Mail })
+		return slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Title == variable && p.Tree.Layout == nested.Mail })
 	})
 }
 

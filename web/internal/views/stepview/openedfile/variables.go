@@ -13,6 +13,7 @@ import (
 	"interleave/engine/recorded"
 	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
 	"interleave/web/internal/steprun"
@@ -229,17 +230,17 @@ func containsAny(name string, words []string) bool {
 
 // keepChangedFields returns t without the unchanged fields of its records, and whether t has changed
 // at all. Other values stay whole, because a change of one member is read beside the others.
-func keepChangedFields(t scene.Tree) (scene.Tree, bool) {
-	if t.Change == scene.ChangedInside && t.Layout == scene.Fields {
+func keepChangedFields(t nested.Tree) (nested.Tree, bool) {
+	if t.Change == nested.ChangedInside && t.Layout == nested.Fields {
 		t.Members = filterMembers(t.Members, keepChangedFields)
 	}
-	return t, t.Change != scene.Unchanged
+	return t, t.Change != nested.Unchanged
 }
 
 // keepMatchingMembers keeps only the members whose key contains one of the words, and their
 // ancestors, which it expands. It reports whether any member is left.
-func keepMatchingMembers(t scene.Tree, words []string) (scene.Tree, bool) {
-	t.Members = filterMembers(t.Members, func(m scene.Tree) (scene.Tree, bool) {
+func keepMatchingMembers(t nested.Tree, words []string) (nested.Tree, bool) {
+	t.Members = filterMembers(t.Members, func(m nested.Tree) (nested.Tree, bool) {
 		if containsAny(m.Key, words) {
 			return m, true
 		}
@@ -250,8 +251,8 @@ func keepMatchingMembers(t scene.Tree, words []string) (scene.Tree, bool) {
 	return t, len(t.Members) > 0
 }
 
-func filterMembers(members []scene.Tree, keep func(scene.Tree) (scene.Tree, bool)) []scene.Tree {
-	var kept []scene.Tree
+func filterMembers(members []nested.Tree, keep func(nested.Tree) (nested.Tree, bool)) []nested.Tree {
+	var kept []nested.Tree
 	for _, m := range members {
 		if m, ok := keep(m); ok {
 			m.Tucked = false

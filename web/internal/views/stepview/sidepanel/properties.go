@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/recording"
 	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
@@ -93,7 +94,7 @@ var propertiesByOutcome = map[engine.Outcome]property{
 // newProperty returns the status of the setup's i-th property at the step shown.
 func newProperty(run *steprun.Run, i int) property {
 	v := run.Trace().Steps[run.Addr().Step].Verdicts[i]
-	if run.Addr().Scenario.ViolatesAction && v.Outcome != engine.Broken {
+	if recording.Of(run.Addr().Scenario).ViolatesAction && v.Outcome != engine.Broken {
 		// JSON has an action property as a liveness property, but the checker has passed each step before the last.
 		v.Kind = engine.KindAlways
 		v.Outcome = engine.Holds
@@ -127,7 +128,7 @@ func newProperty(run *steprun.Run, i int) property {
 	if n < 0 {
 		return r
 	}
-	if first, _ := run.Timeline().Loop(); first > 0 || run.Addr().Scenario.MayLackViolation() {
+	if first, _ := run.Timeline().Loop(); first > 0 || recording.Of(run.Addr().Scenario).MayLackViolation() {
 		return r // no single step of the file is to blame
 	}
 	switch {
@@ -145,7 +146,7 @@ func newProperty(run *steprun.Run, i int) property {
 
 // firstViolationStep returns the first step at which property i is violated, or -1.
 func firstViolationStep(r *steprun.Run, i int) int {
-	if !r.Addr().Scenario.Origin.CanBranch() { // a trace has one property, and may be very long
+	if !recording.Of(r.Addr().Scenario).Origin.CanBranch() { // a trace has one property, and may be very long
 		return r.FirstViolationStep()
 	}
 	return slices.IndexFunc(r.Trace().Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })

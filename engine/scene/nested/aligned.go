@@ -1,4 +1,4 @@
-package scene
+package nested
 
 // AlignedColumn sets one value of an opened trace beside the same value of the other processes.
 type AlignedColumn struct {

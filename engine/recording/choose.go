@@ -1,10 +1,13 @@
-package scene
+package recording
 
 import (
 	"cmp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"interleave/engine/scene"
+	"interleave/engine/scene/nested"
 )
 
 // maxChosen is how many nodes a summary has room for. Only flagged nodes can exceed it.
@@ -19,12 +22,12 @@ const maxChosen = 6
 //  2. one node for each value of each variable, so that the one replica that differs is never crowded out
 //  3. the other nodes that change, and those that differ from most nodes
 //  4. the first nodes, until there are at least as many as least
-func ChooseNodes(all []Node, actor string, reads []string, least int) (shown, omitted []Node) {
+func ChooseNodes(all []scene.Node, actor string, reads []string, least int) (shown, omitted []scene.Node) {
 	c := nodeChoice{}
 	var actors, changed, everyone []int
 	var contents partition
 	for i, n := range all {
-		if slices.ContainsFunc(n.Places, func(p Place) bool { return p.HasFlag(Harm) || p.HasFlag(Cause) }) {
+		if slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause) }) {
 			c[i] = true
 		}
 		if n.Key == actor {
@@ -120,7 +123,7 @@ func (p *partition) rank() int {
 }
 
 // partitionByVariables returns a partition of the nodes for each title of a place, in the order of their ranks.
-func partitionByVariables(all []Node, reads []string) []*partition {
+func partitionByVariables(all []scene.Node, reads []string) []*partition {
 	var variables []*partition
 	byTitle := map[string]*partition{}
 	for i, n := range all {
@@ -143,12 +146,14 @@ func partitionByVariables(all []Node, reads []string) []*partition {
 }
 
 // isMail reports whether a place has messages. They are on their way, and so are no part of a node's state.
-func isMail(p Place) bool { return p.Tree != nil && p.Tree.Layout == Mail }
+func isMail(p scene.Place) bool { return p.Tree != nil && p.Tree.Layout == nested.Mail }
 
-func isChangedState(p Place) bool { return p.Tree != nil && p.Tree.Change != Unchanged && !isMail(p) }
+func isChangedState(p scene.Place) bool {
+	return p.Tree != nil && p.Tree.Change != nested.Unchanged && !isMail(p)
+}
 
 // nodeContent returns a text that is equal for two nodes if they look the same.
-func nodeContent(n Node) string {
+func nodeContent(n scene.Node) string {
 	parts := []string{n.Role, string(n.Condition)}
 	for _, place := range n.Places {
 		parts = append(parts, placeContent(place))
@@ -157,7 +162,7 @@ func nodeContent(n Node) string {
 }
 
 // placeContent is like nodeContent, for a place. A tree must have its whole value as its text, as in [Scene.Outline].
-func placeContent(p Place) string {
+func placeContent(p scene.Place) string {
 	if p.Tree != nil {
 		return p.Tree.Text
 	}

@@ -1,4 +1,5 @@
-package scene
+// Package nested has the shapes in which a scene draws the nested values of an opened file.
+package nested
 
 // Tree is a nested value of a recorded state, laid out and marked with what its step has changed.
 type Tree struct {
@@ -64,7 +65,7 @@ type Comparison struct {
 	More      int  // the rows that are left out
 	Grows     bool // it takes the room that its rows need, as the run ends here
 	// IsOfProperty means that its rows are the variables that the violated property reads, in every step.
-	// The diagram draws [Scene.Aligned] in place of such a comparison.
+	// The diagram draws the aligned columns in place of such a comparison.
 	IsOfProperty bool
 }
 

@@ -62,7 +62,6 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	reportUnfinished(t, s, standingFaults(s)...)
 	reportUnfinished(t, s, rollout.New(s).Mistakes...)
 	m := s.Build(s.Default())
-	lintPicture(t, s)
 	lintEvents(t, s, m)
 	lintFilterAndParameters(t, s)
 	for _, fault := range EndingFaults(s, nil) {

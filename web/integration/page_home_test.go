@@ -2,7 +2,6 @@ package integration
 
 import (
 	"net/http"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -117,35 +116,12 @@ func TestStartPageWithoutPatch(t *testing.T) {
 	}
 }
 
-// The card of a model without a scene shows the boxes or cells that the model declares, as well as its outcomes.
-func TestCardsWithoutScene(t *testing.T) {
+func TestCardWithoutSceneHasItsOutcomes(t *testing.T) {
 	type undrawn struct{ engine.Machine }
-	drawn := *engine.Find(listed(), "hdds-17458")
-	drawn.Picture = []engine.Holding{{Who: "follower", Cell: "om2/answer/4", Rule: "agreement"}}
-	boxed := drawn
-	boxed.Build = func(u engine.Setup) engine.Machine { return undrawn{drawn.Build(u)} }
-	plain := boxed
-	plain.Picture = nil
-	named := plain
-	named.Essence = engine.Essence{Run: "preset report at 12", Lines: []engine.EssenceLine{{Title: "leader", Cells: []string{"om1/answer/4"}}}}
-	for _, c := range []struct {
-		name    string
-		report  engine.Scenario
-		picture string
-	}{
-		{name: "a picture", report: boxed, picture: `^follower CONTAINS_SNAPSHOT \(wrong\)$`},
-		{name: "an essence", report: named, picture: `^leader, .* OK$`},
-		{name: "neither", report: plain, picture: `^$`},
-		{name: "a picture and a scene", report: drawn, picture: `^$`},
-	} {
-		card := cardOf(t, serveAlone(t, c.report), c.report.ID)
-		boxes := card.find("dl.who").markup()
-		got := strings.Join(strings.Fields(text(strings.ReplaceAll(boxes, "<", " <"))), " ")
-		if !regexp.MustCompile(c.picture).MatchString(got) {
-			t.Errorf("with %s, the card's picture is %q, want %q", c.name, got, c.picture)
-		}
-		if outcomes := outcomesOfCard(card); len(outcomes) != 2 {
-			t.Errorf("with %s, the card has the outcomes %v, want two", c.name, outcomes)
-		}
+	drawn := engine.Find(listed(), "hdds-17458")
+	plain := *drawn
+	plain.Build = func(u engine.Setup) engine.Machine { return undrawn{drawn.Build(u)} }
+	if outcomes := outcomesOfCard(cardOf(t, serveAlone(t, plain), plain.ID)); len(outcomes) != 2 {
+		t.Errorf("the card has the outcomes %v, want two", outcomes)
 	}
 }

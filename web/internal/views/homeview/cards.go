@@ -22,10 +22,9 @@ type reportCard struct {
 	*engine.Scenario
 	hasRun   bool
 	outcomes []outcome
-	boxes    []engine.Held // see pictureBoxes
-	action   string        // what a click on the card does
-	patch    fix.Sign      // what Check says of the patch; empty without one
-	failed   string        // why the model cannot show any of this
+	action   string   // what a click on the card does
+	patch    fix.Sign // what Check says of the patch; empty without one
+	failed   string   // why the model cannot show any of this
 }
 
 // newReportCard returns the card of a report, and the run that it describes, or nil.
@@ -42,7 +41,6 @@ func (h *Handler) newReportCard(sc *engine.Scenario) (reportCard, *shownRun) {
 			c.outcomes = run.outcomes()
 			c.action = run.action()
 		}
-		c.boxes = pictureBoxes(sc, run)
 	})
 	if failed != "" {
 		return reportCard{Scenario: sc, action: "Open", failed: failed}, nil

@@ -64,7 +64,7 @@ func TestTitlesOfCompareAreAboutTheWholeRun(t *testing.T) {
 
 func TestCheckSaysWhereAPassEnds(t *testing.T) {
 	for id, want := range map[string]string{
-		"hdds-16810": "▲no order fails by default, but some do with two commits on d3: BCSIDs stay too low",
+		"hdds-16810": "▲no order fails within these bounds, but some do with two commits on d3: BCSIDs stay too low",
 		"etcd-13766": "✓no order has this bug; a defragmentation can cause another",
 	} {
 		if page := text(read(t, "/s/"+id+"/check")); !strings.Contains(strings.ReplaceAll(page, want[:3]+" ", want[:3]), want) {

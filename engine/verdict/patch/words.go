@@ -129,18 +129,19 @@ func (r Result) countRemaining() string {
 		count[row.ByDefault()]++
 	}
 	says := "It leaves " + sentences.Count(len(left), "related failure, which exists", "related failures, which exist") + " without it too."
-	them := [...]string{"", "it", "both", "all of them"}[min(len(left), 3)]
 	switch {
 	case left == nil:
 		return ""
 	case count[fix.Unknown] > 0:
 		return says
+	case count[fix.No] == 0 && len(left) == 1:
+		return says + " That one happens with default settings."
 	case count[fix.No] == 0:
-		return says + " Default settings have " + them + "."
+		return says + " Those happen with default settings."
 	case count[fix.Yes] == 0:
 		return says + " Default settings are not affected."
 	}
-	return says + " Default settings have " + strconv.Itoa(count[fix.Yes]) + " of them."
+	return says + " With default settings, " + strconv.Itoa(count[fix.Yes]) + " of them can happen."
 }
 
 // Summary returns the headline and its details.

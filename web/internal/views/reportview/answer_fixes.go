@@ -49,7 +49,7 @@ func describeBeyondPatch(g patch.Grid, column int) string {
 	if names == nil {
 		return ""
 	}
-	return " Fails where the patch passes: " + strings.Join(names, "; ") + "."
+	return " Fails in cases that the patch passes: " + strings.Join(names, "; ") + "."
 }
 
 // describeCondition returns the sentences under the name of a failure: when it happens, and the author's note.
@@ -100,7 +100,7 @@ func describeCloser(g patch.Grid, row patch.Row) (remark, danger string) {
 	if g.BeyondPatch(closer.Column) == nil {
 		return remark, ""
 	}
-	danger = "Alone, it also fails where the patch passes."
+	danger = "It also fails in cases that the patch passes."
 	if closer.Safe >= 0 {
 		safe := g.Columns[closer.Safe]
 		danger += " It needs “" + cmp.Or(sentences.FurtherChanges(safe.Setup, g.Columns[closer.Column].Setup), safe.Title) + "”."

@@ -49,7 +49,7 @@ type Machine interface {
 	// Step applies an event. If the event cannot happen, it returns the same state and the reason.
 	Step(s State, event int) (next State, effects Effects, reason string)
 	// Check evaluates every property in one state.
-	Check(State) []Verdict
+	Check(State) []PropertyStatus
 	// View returns the values of a state as named cells.
 	View(State, Tallies) View
 	// Space returns a new store for the states of a search from start.
@@ -354,9 +354,9 @@ func (c *compiled[S]) Step(state State, event int) (State, Effects, string) {
 	return s, r.effects, ""
 }
 
-func (c *compiled[S]) Check(state State) []Verdict {
+func (c *compiled[S]) Check(state State) []PropertyStatus {
 	s := state.(S)
-	verdicts := make([]Verdict, len(c.model.Properties))
+	verdicts := make([]PropertyStatus, len(c.model.Properties))
 	i := 0
 	defer repanicWithName(func() string { return c.propertyName(i) })
 	for n, p := range c.model.Properties {

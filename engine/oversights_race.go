@@ -16,7 +16,7 @@ func (s *Scenario) raceOversights() []string {
 	parsed := s.ready.presets[report.Name]
 	run := Replay(parsed.setup.Machine(), parsed.schedule).Ended()
 	failure := slices.IndexFunc(run.Steps, func(step Step) bool {
-		return slices.ContainsFunc(step.Verdicts, func(v Verdict) bool { return v.Property == report.Headline && v.Defect() })
+		return slices.ContainsFunc(step.Verdicts, func(v PropertyStatus) bool { return v.Property == report.Headline && v.Defect() })
 	})
 	if failure <= 0 {
 		return nil

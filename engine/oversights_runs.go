@@ -168,7 +168,7 @@ func (in *runInspector) inspectMessageEnd(action, end string) {
 	}
 }
 
-func (in *runInspector) inspectCells(view View, verdicts []Verdict) {
+func (in *runInspector) inspectCells(view View, verdicts []PropertyStatus) {
 	var keys []string
 	for c := range view.Cells() {
 		keys = append(keys, c.Full())

@@ -65,8 +65,8 @@ const (
 	Unknown    Outcome = "unknown"
 )
 
-// Verdict is the outcome of one property at one step.
-type Verdict struct {
+// PropertyStatus is the outcome of one property at one step.
+type PropertyStatus struct {
 	Property string
 	Title    string
 	Kind     Kind
@@ -82,10 +82,10 @@ type Verdict struct {
 
 // Defect reports whether the property is violated although it is required in this setup. That may be a
 // failure, or only a latent defect.
-func (v Verdict) Defect() bool { return v.Outcome == Broken && !v.Optional }
+func (v PropertyStatus) Defect() bool { return v.Outcome == Broken && !v.Optional }
 
-func (p Property[S]) evaluate(s *S, names Names) Verdict {
-	v := Verdict{
+func (p Property[S]) evaluate(s *S, names Names) PropertyStatus {
+	v := PropertyStatus{
 		Property:     p.Name,
 		Title:        p.Title,
 		Kind:         p.Kind,

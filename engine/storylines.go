@@ -186,7 +186,7 @@ func (t Trace) finalVerdictLines(before Trace) []string {
 }
 
 // formatLine returns text such as "agreement holds", or "agreement violated: " and the reason.
-func (v Verdict) formatLine() string {
+func (v PropertyStatus) formatLine() string {
 	line := fmt.Sprintf("%s %s", v.Property, v.Outcome.Word())
 	if v.Reason != "" {
 		line += ": " + v.Reason

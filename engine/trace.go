@@ -14,7 +14,7 @@ type Step struct {
 	State    State
 	Effects  Effects
 	Tallies  Tallies
-	Verdicts []Verdict
+	Verdicts []PropertyStatus
 }
 
 // Happened reports whether the step's event took place.
@@ -217,8 +217,8 @@ func (t Trace) Words(n int) Words {
 
 // Breaks returns the properties that are violated at step n and were not at step n-1. For step 0 it
 // returns all violated properties.
-func (t Trace) Breaks(n int) []Verdict {
-	var violations []Verdict
+func (t Trace) Breaks(n int) []PropertyStatus {
+	var violations []PropertyStatus
 	for i, v := range t.Steps[n].Verdicts {
 		if v.Outcome == Broken && (n == 0 || t.Steps[n-1].Verdicts[i].Outcome != Broken) {
 			violations = append(violations, v)
@@ -228,8 +228,8 @@ func (t Trace) Breaks(n int) []Verdict {
 }
 
 // Broken returns the properties that are violated at step n.
-func (t Trace) Broken(n int) []Verdict {
-	var violated []Verdict
+func (t Trace) Broken(n int) []PropertyStatus {
+	var violated []PropertyStatus
 	for _, v := range t.Steps[n].Verdicts {
 		if v.Outcome == Broken {
 			violated = append(violated, v)

@@ -42,7 +42,7 @@ func (s *Scenario) StalePresets() []string {
 		parsed := s.ready.presets[p.Name]
 		run := Replay(parsed.setup.Machine(), parsed.schedule).Ended()
 		violates := func(step Step) bool {
-			return slices.ContainsFunc(step.Verdicts, func(v Verdict) bool { return v.Property == p.Headline && v.Defect() })
+			return slices.ContainsFunc(step.Verdicts, func(v PropertyStatus) bool { return v.Property == p.Headline && v.Defect() })
 		}
 		if n := s.findStaleStep(p, run); n >= 0 {
 			const format = "In the preset %s, step %d (%s) cannot happen: %s."

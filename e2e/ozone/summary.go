@@ -152,11 +152,11 @@ func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 // as violated if it is not satisfied after the last event.
 func (r *report) violatesProperty(u engine.Setup, events []string, property string) bool {
 	w := newWalker(r, u)
-	var last engine.Verdict
+	var last engine.PropertyStatus
 	for _, code := range events {
 		w.applyEvent(code)
 		verdicts := w.machine.Check(w.state)
-		last = verdicts[slices.IndexFunc(verdicts, func(v engine.Verdict) bool { return v.Property == property })]
+		last = verdicts[slices.IndexFunc(verdicts, func(v engine.PropertyStatus) bool { return v.Property == property })]
 		if last.Outcome == engine.Broken {
 			return true
 		}

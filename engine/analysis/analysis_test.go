@@ -87,7 +87,7 @@ func TestFindingAppliesOnlyToItsState(t *testing.T) {
 		if got := run.Violations(step); len(got) != want {
 			t.Errorf("step %d has the violations %v, want %d", step, got, want)
 		}
-		if step > 0 && slices.ContainsFunc(run.Peek(step-1, inc).Verdicts, engine.Verdict.Defect) != (want > 0) {
+		if step > 0 && slices.ContainsFunc(run.Peek(step-1, inc).Verdicts, engine.PropertyStatus.Defect) != (want > 0) {
 			t.Errorf("Peek finds a defect in step %d: %v, want %v as in the replay", step, want <= 0, want > 0)
 		}
 	}
@@ -123,7 +123,7 @@ func TestStoppingEarlyDoesNotFixLiveness(t *testing.T) {
 		at = at.Then(continued.Event(n).Event)
 	}
 	violatesLiveness := func(r *analysis.Run) bool {
-		return slices.ContainsFunc(r.Violations(r.Trace.Len()), func(v engine.Verdict) bool { return v.Kind == engine.KindEventually })
+		return slices.ContainsFunc(r.Violations(r.Trace.Len()), func(v engine.PropertyStatus) bool { return v.Kind == engine.KindEventually })
 	}
 	run := analysis.Replay(at)
 	prefix := events[:len(events)-3]

@@ -36,7 +36,7 @@ func newOracle(setup engine.Setup, m engine.Machine) *oracle {
 	return o
 }
 
-func (o *oracle) counts(v engine.Verdict) bool {
+func (o *oracle) counts(v engine.PropertyStatus) bool {
 	return !v.Optional && (o.only == "" || o.only == v.Property)
 }
 

@@ -31,7 +31,7 @@ func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engin
 	if finding == nil {
 		return step
 	}
-	property := engine.Verdict{
+	property := engine.PropertyStatus{
 		Property: cmp.Or(finding.Property, "finding"),
 		Title:    finding.Title,
 		Kind:     engine.KindAlways,
@@ -41,7 +41,7 @@ func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engin
 		property.Outcome = engine.Broken
 		property.Reason = finding.Reason
 	}
-	isFinding := func(v engine.Verdict) bool { return v.Property == finding.Property }
+	isFinding := func(v engine.PropertyStatus) bool { return v.Property == finding.Property }
 	step.Verdicts = append(slices.DeleteFunc(slices.Clone(step.Verdicts), isFinding), property)
 	return step
 }
@@ -54,7 +54,7 @@ func isCheckerFindingAt(setup engine.Setup, trace engine.Trace, n int) bool {
 		return n == trace.Len() && isCounterexample(setup, trace)
 	}
 	// The step's own verdict would stay "reached" after the run has left the state.
-	return slices.ContainsFunc(trace.Machine.Check(trace.Steps[n].State), func(v engine.Verdict) bool {
+	return slices.ContainsFunc(trace.Machine.Check(trace.Steps[n].State), func(v engine.PropertyStatus) bool {
 		return v.Property == property && v.Outcome == engine.Reached
 	})
 }

@@ -96,7 +96,7 @@ func checkMissingPatches(t *testing.T, a *analysis.Result, counts map[any]int) {
 func checkExplanation(t *testing.T, e analysis.Explanation, counts map[any]int) {
 	t.Helper()
 	f := e.Of.Extended
-	violates := func(v engine.Verdict) bool { return v.Property == e.Property }
+	violates := func(v engine.PropertyStatus) bool { return v.Property == e.Property }
 	if step := max(e.FailureStep, e.Deciding); !slices.ContainsFunc(f.Trace.Breaks(step), violates) {
 		t.Errorf("step %d of %s does not violate %s", step, e.Of.At, e.Property)
 	}

@@ -56,7 +56,7 @@ func ReplayWith(replay Replayer, a address.Address) *Run {
 // look like a fix.
 func (r *Run) Variant(setup engine.Setup, schedule engine.Schedule) *Run {
 	trace := r.replay(setup, schedule)
-	isLiveness := func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }
+	isLiveness := func(v engine.PropertyStatus) bool { return v.Kind == engine.KindEventually }
 	if slices.ContainsFunc(r.Violations(r.Trace.Len()), isLiveness) {
 		trace, _ = Continue(trace)
 	}

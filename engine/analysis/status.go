@@ -22,7 +22,7 @@ const (
 
 // Violation is a required property that is violated at a step. Step 0 is the initial state.
 type Violation struct {
-	engine.Verdict
+	engine.PropertyStatus
 	Step int
 }
 
@@ -40,7 +40,7 @@ func (r *Run) Status() Status {
 // IsChecked reports whether t is checked against at least one property that a run could violate. It is
 // false if s comes from a file without properties, or has only properties about what must be possible.
 func IsChecked(s *engine.Scenario, t engine.Trace) bool {
-	canViolate := func(v engine.Verdict) bool { return v.Kind != engine.KindReachable }
+	canViolate := func(v engine.PropertyStatus) bool { return v.Kind != engine.KindReachable }
 	return recording.Of(s).Origin.HasProperties() && slices.ContainsFunc(t.Steps[0].Verdicts, canViolate)
 }
 
@@ -76,13 +76,15 @@ func (r *Run) Summary() string {
 }
 
 // Violations returns the required properties that are violated at a step.
-func (r *Run) Violations(step int) []engine.Verdict { return onlyRequired(r.Trace.Broken(step)) }
+func (r *Run) Violations(step int) []engine.PropertyStatus { return onlyRequired(r.Trace.Broken(step)) }
 
 // NewViolations returns the required properties that are violated at a step, but not at the one before.
-func (r *Run) NewViolations(step int) []engine.Verdict { return onlyRequired(r.Trace.Breaks(step)) }
+func (r *Run) NewViolations(step int) []engine.PropertyStatus {
+	return onlyRequired(r.Trace.Breaks(step))
+}
 
-func onlyRequired(violated []engine.Verdict) []engine.Verdict {
-	return slices.DeleteFunc(violated, func(v engine.Verdict) bool { return !v.Defect() })
+func onlyRequired(violated []engine.PropertyStatus) []engine.PropertyStatus {
+	return slices.DeleteFunc(violated, func(v engine.PropertyStatus) bool { return !v.Defect() })
 }
 
 // ViolationAt returns the one violation to report for a step, or false if no required property is
@@ -100,7 +102,7 @@ func (r *Run) ViolationAt(step int) (Violation, bool) {
 	if len(violated) == 0 {
 		return Violation{}, false
 	}
-	i := slices.IndexFunc(violated, func(v engine.Verdict) bool { return v.Property == r.presetProperty })
+	i := slices.IndexFunc(violated, func(v engine.PropertyStatus) bool { return v.Property == r.presetProperty })
 	return Violation{violated[max(0, i)], step}, true
 }
 

@@ -43,7 +43,7 @@ func isCuredByPatch(source analysis.Source, run *analysis.ExtendedRun, plan *pat
 
 // hasFailureOf reports whether one of the rows is about a property that a run violates at its failure.
 func hasFailureOf(rows []patch.Row, run *analysis.ExtendedRun) bool {
-	return slices.ContainsFunc(run.Trace.Steps[run.Marks.Failure].Verdicts, func(v engine.Verdict) bool {
+	return slices.ContainsFunc(run.Trace.Steps[run.Marks.Failure].Verdicts, func(v engine.PropertyStatus) bool {
 		return v.Outcome == engine.Broken && slices.ContainsFunc(rows, func(row patch.Row) bool { return row.HasProperty(v.Property) })
 	})
 }

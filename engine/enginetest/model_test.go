@@ -35,7 +35,7 @@ func (m lacking) Choices(s engine.State) []engine.Choice {
 	return all
 }
 
-func (m lacking) Check(s engine.State) []engine.Verdict {
+func (m lacking) Check(s engine.State) []engine.PropertyStatus {
 	all := m.Machine.Check(s)
 	for i := range all {
 		if m.what == "property" {

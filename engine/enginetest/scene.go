@@ -242,8 +242,8 @@ func describeLayoutChange(before, after []layoutPart) string {
 // checkFailureMatchesVerdicts returns an error if a scene marks a failure or a cause while no property is
 // violated, or marks no failure while one is. A violated property needs no flag if it names a cell that the
 // scene shows, because the diagram marks that.
-func checkFailureMatchesVerdicts(drawing scene.Scene, verdicts []engine.Verdict) error {
-	violated := slices.DeleteFunc(slices.Clone(verdicts), func(v engine.Verdict) bool { return !v.Defect() })
+func checkFailureMatchesVerdicts(drawing scene.Scene, verdicts []engine.PropertyStatus) error {
+	violated := slices.DeleteFunc(slices.Clone(verdicts), func(v engine.PropertyStatus) bool { return !v.Defect() })
 	switch hasFailure := drawing.HasFlag(scene.Harm); {
 	case len(violated) == 0 && (hasFailure || drawing.HasFlag(scene.Cause)):
 		return fmt.Errorf("the scene marks a failure or a cause, but no property is violated")

@@ -56,7 +56,7 @@ func findFilterOrParameterFault(m, twin engine.Machine, random *rand.Rand) strin
 			}
 			if engine.SameSearch(m, twin) {
 				twinEvents, twinNext := successors(twin, state)
-				sameVerdict := func(a, b engine.Verdict) bool { return a.Reason == b.Reason }
+				sameVerdict := func(a, b engine.PropertyStatus) bool { return a.Reason == b.Reason }
 				sameSteps := slices.Equal(events, twinEvents) && slices.Equal(next, twinNext)
 				if !sameSteps || !slices.EqualFunc(m.Check(state), twin.Check(state), sameVerdict) {
 					return fmt.Sprintf("after %v it differs from a setup with the same Parameters: add what the rules read", run)

@@ -172,7 +172,7 @@ func propertyNames(s *engine.Scenario, wanted map[string]string) (names []string
 }
 
 // headlineFault returns a message if the preset's Headline is not among the given properties, or else "".
-func headlineFault(p engine.Preset, properties []engine.Verdict) string {
+func headlineFault(p engine.Preset, properties []engine.PropertyStatus) string {
 	var names []string
 	for _, v := range properties {
 		names = append(names, v.Property)

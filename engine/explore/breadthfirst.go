@@ -29,7 +29,7 @@ type breadthFirst struct {
 	expandedCounts []engine.Count // total.Properties for the expanded states alone, once a limit has stopped the search
 
 	progress func(Progress)
-	names    []engine.Verdict // the properties that a progress report may name as violated
+	names    []engine.PropertyStatus // the properties that a progress report may name as violated
 	began    time.Time
 	reported time.Time
 

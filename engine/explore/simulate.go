@@ -93,7 +93,7 @@ func Simulate(ctx context.Context, m engine.Machine, o SimulationOptions) (r Res
 type simulation struct {
 	machine    engine.Machine // starts where the runs do
 	options    SimulationOptions
-	properties []engine.Verdict // the verdicts in the first state
+	properties []engine.PropertyStatus // the verdicts in the first state
 	began      time.Time
 
 	mu       sync.Mutex

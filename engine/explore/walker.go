@@ -18,7 +18,7 @@ const undecided = -1
 type walker struct {
 	cursor     engine.Cursor
 	start      engine.State
-	properties []engine.Verdict
+	properties []engine.PropertyStatus
 	watched    []int // the indexes of the properties that are checked
 	order      turns.Order
 	picker     eventPicker
@@ -34,7 +34,7 @@ type walker struct {
 	unmetInLoop []int // recurring properties that the tail has not met since markLoopStart
 }
 
-func newWalker(m engine.Machine, properties []engine.Verdict) *walker {
+func newWalker(m engine.Machine, properties []engine.PropertyStatus) *walker {
 	w := &walker{
 		cursor:     engine.NewCursor(m),
 		start:      m.Start(),

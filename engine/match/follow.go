@@ -99,7 +99,7 @@ func (a *Ahead) limitToSearchDepth(events int, complete bool) {
 
 // unviolatedProperties returns a verdict for each property of the machine. Only invariants that no fitting schedule
 // is known to violate keep their verdict. All other verdicts are zero.
-func (f *Fit) unviolatedProperties(m engine.Machine) []engine.Verdict {
+func (f *Fit) unviolatedProperties(m engine.Machine) []engine.PropertyStatus {
 	violated := map[string]bool{}
 	for _, p := range f.Properties {
 		violated[p.Name] = p.Violated != None
@@ -112,7 +112,7 @@ func (f *Fit) unviolatedProperties(m engine.Machine) []engine.Verdict {
 	all := m.Check(m.Start())
 	for i, v := range all {
 		if v.Kind != engine.KindAlways || violated[v.Property] {
-			all[i] = engine.Verdict{}
+			all[i] = engine.PropertyStatus{}
 		}
 	}
 	return all
@@ -138,7 +138,7 @@ func exploreFuture(ctx context.Context, m engine.Machine, from engine.State, mos
 
 // shortestViolations returns a shortest counterexample for each property in kept that can be violated. The key is
 // the property's position.
-func (f future) shortestViolations(kept []engine.Verdict) map[int]engine.Schedule {
+func (f future) shortestViolations(kept []engine.PropertyStatus) map[int]engine.Schedule {
 	all := map[int]engine.Schedule{}
 	for i, count := range f.Worker().Judge(0, f.Len()).Properties {
 		if kept[i].Property != "" && count.States > 0 {

@@ -39,18 +39,18 @@ type Found struct {
 	LacksLogs bool
 }
 
-// Verdict says whether a search has found a run.
-type Verdict string
+// FitStatus says whether a search has found a run.
+type FitStatus string
 
 // The verdicts.
 const (
-	Fits        Verdict = "fits"    // perhaps with lines set aside
-	NothingFits Verdict = "none"    // no line is known, or no run explains a line of the failure
-	Unknown     Verdict = "unknown" // the search was stopped before a run was found
+	Fits        FitStatus = "fits"    // perhaps with lines set aside
+	NothingFits FitStatus = "none"    // no line is known, or no run explains a line of the failure
+	Unknown     FitStatus = "unknown" // the search was stopped before a run was found
 )
 
 // Verdict says whether a schedule fits.
-func (f Found) Verdict() Verdict {
+func (f Found) Verdict() FitStatus {
 	switch {
 	case f.Fit != nil:
 		return Fits

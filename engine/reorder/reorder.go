@@ -47,7 +47,7 @@ func Find(source analysis.Source, f *analysis.ExtendedRun, property string, fail
 
 func avoids(f *analysis.ExtendedRun, property string) bool {
 	for n := range f.Trace.Steps {
-		if slices.ContainsFunc(f.Trace.Broken(n), func(v engine.Verdict) bool { return v.Property == property }) {
+		if slices.ContainsFunc(f.Trace.Broken(n), func(v engine.PropertyStatus) bool { return v.Property == property }) {
 			return false
 		}
 	}

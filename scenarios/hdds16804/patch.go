@@ -66,7 +66,7 @@ func recordAddToQueue(d *datanode.Datanode, rules *datanode.Rules, r *engine.Rec
 }
 
 // recordRun records what a thread has decided about a task.
-func recordRun(d *datanode.Datanode, rules *datanode.Rules, task datanode.Command, verdict datanode.Verdict, r *engine.Recorder) *engine.Call {
+func recordRun(d *datanode.Datanode, rules *datanode.Rules, task datanode.Command, verdict datanode.StartDecision, r *engine.Recorder) *engine.Call {
 	call := newCall(runTask, rules, task, r)
 	switch verdict {
 	case datanode.Starts:

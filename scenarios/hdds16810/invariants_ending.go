@@ -12,7 +12,7 @@ import (
 // isRestored reports whether no property is violated any more, and no new damage remains. The properties alone are
 // not enough: they exempt a replica once it is marked UNHEALTHY, but that mark repairs nothing.
 func (n narrator) isRestored(at engine.Moment) bool {
-	return !slices.ContainsFunc(at.Trace.Steps[at.Step].Verdicts, engine.Verdict.Defect) && !n.hasNewDamage(stateAt(at, at.Step))
+	return !slices.ContainsFunc(at.Trace.Steps[at.Step].Verdicts, engine.PropertyStatus.Defect) && !n.hasNewDamage(stateAt(at, at.Step))
 }
 
 // hasNewDamage reports whether a chunk that some replica had intact at the start is now lost, or

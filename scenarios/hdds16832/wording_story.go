@@ -61,7 +61,7 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 
 // endsWithoutCommits reports whether the two OMs that are up never commit their next entry.
 func endsWithoutCommits(t engine.Trace) bool {
-	return slices.ContainsFunc(t.Broken(t.Len()), func(v engine.Verdict) bool { return v.Property == "one-failure-tolerated" })
+	return slices.ContainsFunc(t.Broken(t.Len()), func(v engine.PropertyStatus) bool { return v.Property == "one-failure-tolerated" })
 }
 
 func summarizeGoodEnd(at engine.Moment) (words engine.Synopsis) {

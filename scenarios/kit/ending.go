@@ -53,7 +53,7 @@ func Happens(t engine.Trace, step int, actions ...string) bool {
 
 // Keeps reports whether no step of a run violates the property.
 func Keeps(t engine.Trace, property string) bool {
-	violates := func(v engine.Verdict) bool { return v.Property == property && v.Outcome == engine.Broken }
+	violates := func(v engine.PropertyStatus) bool { return v.Property == property && v.Outcome == engine.Broken }
 	return !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return slices.ContainsFunc(s.Verdicts, violates) })
 }
 

@@ -57,7 +57,7 @@ func TestCounterexamplesAreRed(t *testing.T) {
 				}
 				seen[c.property] = true
 				trace := engine.Replay(c.setup.Machine(), c.events).Ended()
-				var violated engine.Verdict
+				var violated engine.PropertyStatus
 				for _, v := range trace.Broken(trace.Len()) {
 					if v.Property == c.property {
 						violated = v

@@ -41,7 +41,7 @@ func presetCases(t *testing.T) (cases []statusCase) {
 			c := statusCase{s.ID + "/" + p.Name, address.Of(s, setup, events), analysis.Clean}
 			c.at.Preset = p.Name
 			for _, step := range engine.Replay(setup.Machine(), events).Ended().Steps {
-				if slices.ContainsFunc(step.Verdicts, engine.Verdict.Defect) {
+				if slices.ContainsFunc(step.Verdicts, engine.PropertyStatus.Defect) {
 					c.want = analysis.Violated
 				}
 			}

@@ -2,14 +2,14 @@ package datanode
 
 import "interleave/engine"
 
-// A Verdict says whether a thread starts the task that it has picked, or why it drops it.
-type Verdict int8
+// A StartDecision says whether a thread starts the task that it has picked, or why it drops it.
+type StartDecision int8
 
 // The verdicts.
 const (
-	Starts   Verdict = iota
-	TooLate          // the deadline has passed
-	TermOver         // the leader has a newer term
+	Starts   StartDecision = iota
+	TooLate                // the deadline has passed
+	TermOver               // the leader has a newer term
 )
 
 // nextTaskIndex returns the index in Waiting of the task that a pool runs next, or -1. Tasks of one
@@ -40,7 +40,7 @@ func (d *Datanode) BlocksPick(r *Rules, p Pool) engine.Reason {
 
 // Picked returns the task that a pool takes next, and whether it starts. The deadline is checked
 // before the term.
-func (d *Datanode) Picked(r *Rules, p Pool, now int16) (Command, Verdict) {
+func (d *Datanode) Picked(r *Rules, p Pool, now int16) (Command, StartDecision) {
 	c := d.In(Waiting)[d.nextTaskIndex(r, p)]
 	switch {
 	case c.isOverdue(now):
@@ -53,7 +53,7 @@ func (d *Datanode) Picked(r *Rules, p Pool, now int16) (Command, Verdict) {
 
 // Pick gives the next task a thread, which starts it or decides to drop it
 // (TaskRunner.run). A dropped task stays in flight until Cleanup.
-func (d *Datanode) Pick(r *Rules, p Pool, now int16, rec *engine.Recorder) (Command, Verdict) {
+func (d *Datanode) Pick(r *Rules, p Pool, now int16, rec *engine.Recorder) (Command, StartDecision) {
 	c, verdict := d.Picked(r, p, now)
 	if rec != nil {
 		d.recordTaskPicked(r, &c, verdict, now, rec)

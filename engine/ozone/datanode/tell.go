@@ -54,7 +54,7 @@ func (d *Datanode) recordDispatch(r *Rules, c *Command, fate Fate, rec *engine.R
 }
 
 // recordTaskPicked logs what a thread logs before it runs a task or drops it.
-func (d *Datanode) recordTaskPicked(r *Rules, c *Command, verdict Verdict, now int16, rec *engine.Recorder) {
+func (d *Datanode) recordTaskPicked(r *Rules, c *Command, verdict StartDecision, now int16, rec *engine.Recorder) {
 	addToCounter(r, "requests", 1, rec)
 	switch verdict {
 	case Starts:

@@ -26,8 +26,8 @@ type Diagram struct {
 	routes   []route
 	subject  spot // see findSubject
 	trip     trip
-	verdicts []engine.Verdict // of the step
-	sequence *Sequence        // that has made the diagram of an opened file, or nil
+	verdicts []engine.PropertyStatus // of the step
+	sequence *Sequence               // that has made the diagram of an opened file, or nil
 
 	replicas      []string              // the keys of the nodes that are rows
 	comparison    func() *replicas.Step // compares the replicas; lazy, since it needs all earlier steps
@@ -186,7 +186,7 @@ func flaggedSceneAt(t engine.Trace, step int) scene.Scene {
 
 // flagViolatedCells sets [scene.Harm], in place, on each unflagged item and mark of drawing that shows
 // a value (cell) named by the verdict of a violated property.
-func flagViolatedCells(drawing scene.Scene, verdicts []engine.Verdict) {
+func flagViolatedCells(drawing scene.Scene, verdicts []engine.PropertyStatus) {
 	var cells []string
 	for _, v := range verdicts {
 		if v.Defect() {

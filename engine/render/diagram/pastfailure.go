@@ -34,7 +34,7 @@ func isWrongAnswerGone(f *analysis.ExtendedRun, step int) bool {
 	for first > 0 && f.At(first-1) == analysis.Failed {
 		first--
 	}
-	isAnswer := func(v engine.Verdict) bool { return properties[v.Property].IsAnswer }
-	isFailure := func(v engine.Verdict) bool { return v.Defect() && !properties[v.Property].IsCause }
+	isAnswer := func(v engine.PropertyStatus) bool { return properties[v.Property].IsAnswer }
+	isFailure := func(v engine.PropertyStatus) bool { return v.Defect() && !properties[v.Property].IsCause }
 	return slices.ContainsFunc(f.Trace.Broken(first), isAnswer) && !slices.ContainsFunc(f.Trace.Broken(step), isFailure)
 }

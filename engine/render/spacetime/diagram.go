@@ -81,7 +81,7 @@ func newDiagram(components []engine.Component, t engine.Trace, at, from, to int,
 			Missed: !s.Happened(),
 			Forks:  forks[n],
 		}
-		step.Violating = slices.ContainsFunc(t.Breaks(n), engine.Verdict.Defect)
+		step.Violating = slices.ContainsFunc(t.Breaks(n), engine.PropertyStatus.Defect)
 		for _, p := range t.Passages(n) {
 			if p.Phase == engine.Delivered && p.From != "" && p.To != "" {
 				step.addMessage(slices.Index(d.Lanes, p.From), slices.Index(d.Lanes, p.To), p.Label)
@@ -197,7 +197,7 @@ func propertyRows(t engine.Trace, from, to int) []Row {
 }
 
 // addOutcome extends the row by the outcome of step n, which must be the next one.
-func (r *Row) addOutcome(n int, v engine.Verdict) {
+func (r *Row) addOutcome(n int, v engine.PropertyStatus) {
 	if i := len(r.Spans) - 1; i >= 0 && r.Spans[i].Outcome == v.Outcome && r.Spans[i].Optional == v.Optional {
 		r.Spans[i].To = n
 		return

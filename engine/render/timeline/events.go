@@ -156,7 +156,7 @@ func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
 		return f.Marks.Dormant
 	}
 	lastsUntilFailure := func(property string) bool {
-		isOfProperty := func(v engine.Verdict) bool { return v.Property == property }
+		isOfProperty := func(v engine.PropertyStatus) bool { return v.Property == property }
 		return f.IsCause(property) && slices.ContainsFunc(r.trace.Broken(f.Marks.Failure-1), isOfProperty)
 	}
 	// The cause that a model declares explains the report's bug. If a safeguard fails, an alternative fix is to

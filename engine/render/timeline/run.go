@@ -144,11 +144,11 @@ func (r *Run) blames(step int) bool {
 }
 
 // newViolation returns a required property that step n violates and the step before did not.
-func (r *Run) newViolation(n int) (engine.Verdict, bool) {
+func (r *Run) newViolation(n int) (engine.PropertyStatus, bool) {
 	return r.newViolationWhere(n, func(string) bool { return true })
 }
 
-func (r *Run) newViolationWhere(n int, accepts func(property string) bool) (engine.Verdict, bool) {
+func (r *Run) newViolationWhere(n int, accepts func(property string) bool) (engine.PropertyStatus, bool) {
 	verdicts := r.trace.Steps[n].Verdicts
 	for i := range verdicts {
 		v := &verdicts[i]
@@ -160,7 +160,7 @@ func (r *Run) newViolationWhere(n int, accepts func(property string) bool) (engi
 			return *v, true
 		}
 	}
-	return engine.Verdict{}, false
+	return engine.PropertyStatus{}, false
 }
 
 // chooseLanes gives a lane to each component that has a step or a window in the run. A replica that

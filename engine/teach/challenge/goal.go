@@ -17,8 +17,8 @@ type progress struct {
 }
 
 // advance returns the progress after a step to a state with the given verdicts.
-func (p progress) advance(c engine.Posed, state engine.State, verdicts []engine.Verdict) progress {
-	isViolated := slices.ContainsFunc(verdicts, func(v engine.Verdict) bool { return v.Defect() && v.Property == c.Property })
+func (p progress) advance(c engine.Posed, state engine.State, verdicts []engine.PropertyStatus) progress {
+	isViolated := slices.ContainsFunc(verdicts, func(v engine.PropertyStatus) bool { return v.Defect() && v.Property == c.Property })
 	stillCounts := p.hasViolation && strings.HasPrefix(c.While, laterPrefix)
 	return progress{state, isViolated || stillCounts}
 }

@@ -205,13 +205,13 @@ var markFillers = map[string]func(p Part, arg string) (Mark, error){
 	"prose": func(_ Part, text string) (Mark, error) { return Mark{Text: text}, nil },
 }
 
-func (p Part) findVerdict(name string) (engine.Verdict, error) {
+func (p Part) findVerdict(name string) (engine.PropertyStatus, error) {
 	for _, v := range p.trace.Steps[p.At.Step].Verdicts {
 		if v.Property == name {
 			return v, nil
 		}
 	}
-	return engine.Verdict{}, fmt.Errorf("there is no property %s in this setup", engine.Quote(name))
+	return engine.PropertyStatus{}, fmt.Errorf("there is no property %s in this setup", engine.Quote(name))
 }
 
 // unknownCellError returns the error for an unknown key, which suggests a similar one.

@@ -85,13 +85,13 @@ func (j *judge) search(setup engine.Setup) (explore.Result, bool) {
 func (j *judge) isFinal() bool { return j.scenario.VerdictsAreCurrent && !j.isMissed }
 
 // declaration returns a property as a setup declares it, or the zero value.
-func (p *Plan) declaration(setup engine.Setup, property string) engine.Verdict {
+func (p *Plan) declaration(setup engine.Setup, property string) engine.PropertyStatus {
 	for _, v := range p.source.Replay(setup, nil).Steps[0].Verdicts {
 		if v.Property == property {
 			return v
 		}
 	}
-	return engine.Verdict{}
+	return engine.PropertyStatus{}
 }
 
 // violates reports whether some events violate a property in a setup, as [fix.Violates] decides that.

@@ -112,7 +112,7 @@ func (p *Plan) findRecordedRun(citation string) (run address.Address, build stri
 
 // isUnmet reports whether a liveness property still awaits its goal at the step of an address.
 func (p *Plan) isUnmet(run address.Address, property string) bool {
-	return slices.ContainsFunc(p.source.Replay(run.Setup, run.Schedule).Steps[run.Step].Verdicts, func(v engine.Verdict) bool {
+	return slices.ContainsFunc(p.source.Replay(run.Setup, run.Schedule).Steps[run.Step].Verdicts, func(v engine.PropertyStatus) bool {
 		return v.Property == property && v.Kind == engine.KindEventually && v.Reason != ""
 	})
 }

@@ -67,7 +67,7 @@ func (p *Plan) candidateRuns(row Row, column rollout.Column, cell Cell) func(yie
 			return true
 		}
 		for n, step := range p.source.Replay(run.Setup, run.Schedule).Steps {
-			i := slices.IndexFunc(step.Verdicts, func(v engine.Verdict) bool { return v.Outcome == engine.Broken && row.HasProperty(v.Property) })
+			i := slices.IndexFunc(step.Verdicts, func(v engine.PropertyStatus) bool { return v.Outcome == engine.Broken && row.HasProperty(v.Property) })
 			if i >= 0 {
 				cell.Run = address.Found(run.Setup, run.Schedule[:n])
 				cell.Property = step.Verdicts[i].Property

@@ -61,7 +61,7 @@ func (c CrossCheck[S]) Run(runs int) error {
 type checker[S comparable] struct {
 	CrossCheck[S]
 	model, abstract Stepper[S]
-	properties      []engine.Verdict
+	properties      []engine.PropertyStatus
 }
 
 func (k checker[S]) checkAllStates(start S) error {

@@ -24,7 +24,7 @@ type invariant struct {
 // liveness property.
 func (s *Source) Violation(setup engine.Setup, property string) (events engine.Schedule) {
 	start := s.Replay(setup, nil)
-	isInvariant := func(v engine.Verdict) bool {
+	isInvariant := func(v engine.PropertyStatus) bool {
 		return v.Property == property && v.Kind == engine.KindAlways && v.Outcome != engine.Broken
 	}
 	name := slices.IndexFunc(start.Steps[0].Verdicts, isInvariant)

@@ -40,11 +40,11 @@ func (v checkView) findAbstractCell(setup engine.Setup, title string) (cell, boo
 	if !ok {
 		return cell{}, false
 	}
-	isProved := func(p engine.Verdict) bool { return p.Title == title && proof.Proves(p.Property) }
+	isProved := func(p engine.PropertyStatus) bool { return p.Title == title && proof.Proves(p.Property) }
 	return cell{mark: "✓", tone: "o", word: "holds in an abstraction"}, slices.ContainsFunc(applicableProperties(setup), isProved)
 }
 
-func applicableProperties(setup engine.Setup) []engine.Verdict {
+func applicableProperties(setup engine.Setup) []engine.PropertyStatus {
 	m := setup.Machine()
-	return slices.DeleteFunc(slices.Clone(m.Check(m.Start())), func(p engine.Verdict) bool { return p.Inapplicable != "" })
+	return slices.DeleteFunc(slices.Clone(m.Check(m.Start())), func(p engine.PropertyStatus) bool { return p.Inapplicable != "" })
 }

@@ -60,7 +60,7 @@ func attrIfNotEmpty(name, value string) templ.Attributes {
 type notePage struct {
 	Page
 	stop    notes.Stop
-	verdict headline.Verdict
+	verdict headline.Line
 	jump    string // says how the note's run differs from that of the previous note
 
 }

@@ -18,7 +18,7 @@ type MatchJSON struct {
 	Scenario   string             `json:"scenario" says:"ID of the report"`
 	Setup      runjson.Picks      `json:"setup" says:"object with the value of every version switch and setting"`
 	Name       *string            `json:"name" says:"name of the setup; null when it has none"`
-	Verdict    match.Verdict      `json:"verdict" says:"fits (even if lines were set aside), none (no line is recognized, or no run explains a line that shows the failure), or unknown"`
+	Verdict    match.FitStatus    `json:"verdict" says:"fits (even if lines were set aside), none (no line is recognized, or no run explains a line that shows the failure), or unknown"`
 	Setups     int                `json:"setups" says:"number of setups searched"`
 	States     int                `json:"states" says:"number of model states visited"`
 	Limit      *match.Limit       `json:"bound" says:"the limit that stopped a search: time, states or places; null for none"`

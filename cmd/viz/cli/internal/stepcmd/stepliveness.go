@@ -36,7 +36,7 @@ type livenessResult struct {
 // returns the zero value if the setup has no liveness property.
 func findLivenessResult(setup engine.Setup, search func(engine.Setup) explore.Result) livenessResult {
 	m := setup.Machine()
-	if !slices.ContainsFunc(m.Check(m.Start()), func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
+	if !slices.ContainsFunc(m.Check(m.Start()), func(v engine.PropertyStatus) bool { return v.Kind == engine.KindEventually }) {
 		return livenessResult{}
 	}
 	stored, ok := results.Read(setup.Scenario())[setup]
@@ -48,7 +48,7 @@ func findLivenessResult(setup engine.Setup, search func(engine.Setup) explore.Re
 
 // verdictAndReason returns the result and the reason to print for the liveness property of v. The result is
 // Holds if the search l proved the property, or if the property does not apply. Otherwise it is v.Outcome.
-func (l livenessResult) verdictAndReason(v engine.Verdict) (engine.Outcome, string) {
+func (l livenessResult) verdictAndReason(v engine.PropertyStatus) (engine.Outcome, string) {
 	why := sentences.OnlySearch + ": viz check"
 	earlier, _ := l.untrusted.Answer(v.Property)
 	switch a, _ := l.Answer(v.Property); {

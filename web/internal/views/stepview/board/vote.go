@@ -13,10 +13,10 @@ import (
 // voteChoice is what a class's vote on the next event needs to know about one event. An open vote has a page of its
 // own. A revealed vote has the ordinary page of its step, so that page always has the answers.
 type voteChoice struct {
-	verdicts []engine.Verdict // of the step to which the event leads; nil if they are not known
-	property string           // the title of the property in the question, or ""; all events of a step have the same
-	isAnswer bool             // the event violates that property; false while the vote is open
-	effect   string           // what the event does, or "" if its sentence says it all
+	verdicts []engine.PropertyStatus // of the step to which the event leads; nil if they are not known
+	property string                  // the title of the property in the question, or ""; all events of a step have the same
+	isAnswer bool                    // the event violates that property; false while the vote is open
+	effect   string                  // what the event does, or "" if its sentence says it all
 }
 
 // VotedProperty returns the title of the property about which a vote on the given events asks. It returns "" if the
@@ -106,7 +106,7 @@ func describeConsequence(r *steprun.Run, e Event) string {
 }
 
 // newViolations returns the violations among the verdicts of a next step that the step shown does not have.
-func newViolations(r *steprun.Run, next []engine.Verdict) (violated []engine.Verdict) {
+func newViolations(r *steprun.Run, next []engine.PropertyStatus) (violated []engine.PropertyStatus) {
 	now := r.Trace().Steps[r.Addr().Step].Verdicts
 	for i, v := range next {
 		if v.Defect() && now[i].Outcome != engine.Broken {
@@ -116,7 +116,7 @@ func newViolations(r *steprun.Run, next []engine.Verdict) (violated []engine.Ver
 	return violated
 }
 
-func propertyTitle(r *steprun.Run, v engine.Verdict) string {
+func propertyTitle(r *steprun.Run, v engine.PropertyStatus) string {
 	return strings.TrimSuffix(v.Title, ".")
 }
 

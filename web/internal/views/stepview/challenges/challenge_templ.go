@@ -71,7 +71,7 @@ func TopBarView(f page.Frame, c *Challenge) templ.Component {
 // c is solved.
 //
 //go:noinline
-func HeadlineView(c *Challenge, v headline.Verdict) templ.Component {
+func HeadlineView(c *Challenge, v headline.Line) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -367,7 +367,7 @@ func TaskView(c *Challenge) templ.Component {
 	})
 }
 
-func challengeProgress(c *Challenge, v headline.Verdict) templ.Component {
+func challengeProgress(c *Challenge, v headline.Line) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

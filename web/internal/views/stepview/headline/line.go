@@ -8,8 +8,8 @@ import (
 	"interleave/web/internal/controls"
 )
 
-// Verdict is the line under the headline.
-type Verdict struct {
+// Line is the line under the headline.
+type Line struct {
 	Tone     fix.Tone
 	Mark     string          // a symbol, such as ✓, that repeats the tone
 	Key      string          // the verdict itself
@@ -21,17 +21,17 @@ type Verdict struct {
 }
 
 // NewVerdict returns a verdict that has the symbol of its tone, and names no step.
-func NewVerdict(tone fix.Tone, key string) Verdict {
-	return Verdict{Tone: tone, Mark: tone.Mark(), Key: key, Step: -1}
+func NewVerdict(tone fix.Tone, key string) Line {
+	return Line{Tone: tone, Mark: tone.Mark(), Key: key, Step: -1}
 }
 
 // bannerVerdict returns the line under a banner's headline as a Verdict.
-func bannerVerdict(b commentary.Banner) Verdict {
-	return Verdict{Tone: b.Tone, Mark: b.Mark, Key: b.Line, More: b.Remark, Step: b.RemarkStep}
+func bannerVerdict(b commentary.Banner) Line {
+	return Line{Tone: b.Tone, Mark: b.Mark, Key: b.Line, More: b.Remark, Step: b.RemarkStep}
 }
 
 // linkAttributes returns the attributes of the link to the step that the verdict names.
-func (v Verdict) linkAttributes() templ.Attributes {
+func (v Line) linkAttributes() templ.Attributes {
 	a := controls.StepLinkAttributes(v.Step)
 	if v.Shortcut != "" {
 		a["aria-keyshortcuts"] = v.Shortcut

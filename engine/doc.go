@@ -1,25 +1,29 @@
 // Package engine defines the models of Interleave and replays runs of them.
 //
-// A [Scenario] describes a bug report. A [Setup] picks a version for each of its components, and
-// builds a [Machine], which is a transition system over comparable states. [Replay] applies a
-// [Schedule] of events to a machine and returns a [Trace], with the state and the verdicts of each
-// step. To read the package, follow that order: scenario.go, setup.go, machine.go, trace.go.
-// The example of [Replay], in example_test.go, is a whole model with its replay.
+// # A first model
 //
-// [Space] stores the states of a search. Package [interleave/engine/explore] runs the search, and
-// package [interleave/engine/analysis] judges a run.
+// An author uses these names, in this order:
 //
-// The package is pure: no clock, randomness, goroutine, input, output or map order affects a result.
+//  1. [Model] has the state, and [Action] is a kind of event. [Each] lists an action's parameters.
+//  2. [Recorder] takes the log lines and messages of an event.
+//  3. [Always] and [Eventually] declare what must hold, and [Because] says why it does not.
+//  4. [View] shows a state, and [Compile] turns the model into a [Machine].
+//  5. [Switch] offers the unpatched and the patched version, and [Setup.Is] tells which one is chosen.
+//  6. [Scenario] describes the bug report, and has a [Preset] for each example run.
+//  7. [Replay] applies a run's events, and returns a [Trace].
 //
-// # For the author of a model
+// The example of [Replay] is such a model. For nodes that send messages, package
+// [interleave/scenarios/kit/cluster] writes the Model, the View and the Machine.
 //
-// Package [interleave/scenarios/kit/cluster] builds a model of nodes and messages. Apart from that
-// package, an author needs only the names below. The others serve the search, the pages and the commands.
+// # Later
 //
-//   - The report: [Scenario], [System], [Switch], [Option], [NamedSetup], [Preset] and [Ending].
-//   - What a setup has chosen: [Setup.Is] and [Setup.Get].
-//   - Properties: [Always], [Eventually], [AlwaysEventually], [Reachable] and [Because].
-//   - Log lines and messages: [Recorder].
-//   - A model without that package: [Model], [Action], [Each], [Pairs], [View] and [Compile].
+//   - More about the report: [System], [Option], [NamedSetup], [Setup.Get] and [Ending].
+//   - More properties and parameters: [AlwaysEventually], [Reachable] and [Pairs].
 //   - The commands of stories: [Scenario.Play].
+//
+// The other names serve the search, the pages and the commands. [Space] stores the states of a search, which package
+// [interleave/engine/explore] runs. Package [interleave/engine/analysis] judges a run.
+//
+// To read the source, begin with scenario.go, setup.go, machine.go and trace.go. The package is pure: no clock,
+// randomness, goroutine, input, output or map order affects a result.
 package engine

@@ -38,39 +38,39 @@ func Contain(call func()) (f *Panic) {
 	return nil
 }
 
-// In sets the scenario's ID unless it is set already, and returns f.
-func (f *Panic) In(scenario string) *Panic {
-	if f.Scenario == "" {
-		f.Scenario = scenario
+// In sets the scenario's ID unless it is set already, and returns p.
+func (p *Panic) In(scenario string) *Panic {
+	if p.Scenario == "" {
+		p.Scenario = scenario
 	}
-	return f
+	return p
 }
 
 const failurePrefix = "this model failed: "
 
 // Error returns one sentence, such as "this model failed: hdds-17458, the effect of a2 after the
 // events a1.a1: index out of range".
-func (f *Panic) Error() string {
+func (p *Panic) Error() string {
 	text := failurePrefix
-	if f.Scenario != "" {
-		text += f.Scenario + ", "
+	if p.Scenario != "" {
+		text += p.Scenario + ", "
 	}
-	if f.What == "" {
-		return text + fmt.Sprint(f.Cause)
+	if p.What == "" {
+		return text + fmt.Sprint(p.Cause)
 	}
-	return text + fmt.Sprintf("%s: %v", f.describeFunctionAndEvents(), f.Cause)
+	return text + fmt.Sprintf("%s: %v", p.describeFunctionAndEvents(), p.Cause)
 }
 
 // describeFunctionAndEvents names the function of the model that has failed and, if they are known,
 // the events that lead there.
-func (f *Panic) describeFunctionAndEvents() string {
+func (p *Panic) describeFunctionAndEvents() string {
 	switch {
-	case f.Known && len(f.Codes) == 0:
-		return f.What + " at the start"
-	case f.Known:
-		return f.What + " after the events " + joinCodes(f.Codes)
+	case p.Known && len(p.Codes) == 0:
+		return p.What + " at the start"
+	case p.Known:
+		return p.What + " after the events " + joinCodes(p.Codes)
 	}
-	return f.What
+	return p.What
 }
 
 // joinCodes joins event codes with dots, as in links. It keeps only the last 60 codes.
@@ -90,14 +90,14 @@ func joinCodes(codes []string) string {
 	return text
 }
 
-// Behind prepends codes to the events that lead to the failure, if those are known, and returns f.
+// Behind prepends codes to the events that lead to the failure, if those are known, and returns p.
 // Use it after a search from a later state than the initial one: codes are the events that lead
 // there.
-func (f *Panic) Behind(codes []string) *Panic {
-	if f.Known {
-		f.Codes = append(append([]string{}, codes...), f.Codes...)
+func (p *Panic) Behind(codes []string) *Panic {
+	if p.Known {
+		p.Codes = append(append([]string{}, codes...), p.Codes...)
 	}
-	return f
+	return p
 }
 
 // repanicWithName must be deferred around a call of a model's function. It turns a panic into a
@@ -162,8 +162,8 @@ var callerPrefixes = []string{"interleave/cmd/", "interleave/engine/analysis.", 
 
 // Where returns the file and line of the model at which it failed, such as "model.go:276". It
 // returns "" if no function of the model was running.
-func (f *Panic) Where() string {
-	stack := string(f.Stack)
+func (p *Panic) Where() string {
+	stack := string(p.Stack)
 	first := strings.LastIndex(stack, "\npanic(") // deferred functions may have panicked again
 	if first < 0 {
 		return ""

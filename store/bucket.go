@@ -42,33 +42,33 @@ type natsRecords struct {
 // natsKey returns a key in the form that NATS uses, with a dot in place of the slash.
 func natsKey(key string) string { return strings.Replace(key, "/", ".", 1) }
 
-func (b *natsRecords) get(key string) (envelope, bool, error) {
-	entry, err := b.readEntry(context.Background(), natsKey(key), b.timeout)
+func (r *natsRecords) get(key string) (envelope, bool, error) {
+	entry, err := r.readEntry(context.Background(), natsKey(key), r.timeout)
 	if entry == nil {
 		return envelope{}, false, err
 	}
-	e, found := b.decodeEntry(key, entry)
+	e, found := r.decodeEntry(key, entry)
 	return e, found, nil
 }
 
 // decodeEntry returns the record of an entry. It logs a damaged one and treats it as absent, so
 // that it can be replaced.
-func (b *natsRecords) decodeEntry(key string, entry jetstream.KeyValueEntry) (envelope, bool) {
+func (r *natsRecords) decodeEntry(key string, entry jetstream.KeyValueEntry) (envelope, bool) {
 	e, err := decodeEnvelope(key, string(entry.Value()))
 	if err != nil {
-		b.log.Error("a record of the store is damaged and not shown", "key", key, "bucket", b.name)
+		r.log.Error("a record of the store is damaged and not shown", "key", key, "bucket", r.name)
 	}
 	e.version = entry.Revision()
 	return e, err == nil
 }
 
-func (b *natsRecords) put(key string, e envelope) (version uint64, err error) {
+func (r *natsRecords) put(key string, e envelope) (version uint64, err error) {
 	value := []byte(e.encode(key))
-	err = b.writeWhenIdle(func(ctx context.Context) (err error) {
+	err = r.writeWhenIdle(func(ctx context.Context) (err error) {
 		if e.version == 0 {
-			version, err = b.keys.Create(ctx, natsKey(key), value)
+			version, err = r.keys.Create(ctx, natsKey(key), value)
 		} else {
-			version, err = b.keys.Update(ctx, natsKey(key), value, e.version)
+			version, err = r.keys.Update(ctx, natsKey(key), value, e.version)
 		}
 		return err
 	})
@@ -81,18 +81,18 @@ func (b *natsRecords) put(key string, e envelope) (version uint64, err error) {
 	case errors.As(err, &refused) && strings.Contains(refused.Description, "maximum bytes"):
 		return 0, ErrFull
 	}
-	return 0, b.callFailed(err)
+	return 0, r.callFailed(err)
 }
 
-func (b *natsRecords) drop(key string, e envelope) error {
-	err := b.writeWhenIdle(func(ctx context.Context) error {
-		return b.keys.Purge(ctx, natsKey(key), jetstream.LastRevision(e.version))
+func (r *natsRecords) drop(key string, e envelope) error {
+	err := r.writeWhenIdle(func(ctx context.Context) error {
+		return r.keys.Purge(ctx, natsKey(key), jetstream.LastRevision(e.version))
 	})
 	if errors.Is(err, jetstream.ErrKeyRevisionMismatch) {
 		return ErrChanged
 	}
 	if err != nil {
-		return b.callFailed(err)
+		return r.callFailed(err)
 	}
 	return nil
 }
@@ -102,9 +102,9 @@ func (b *natsRecords) drop(key string, e envelope) error {
 // A cluster rejects a write, without comparing versions, while an earlier write of the key is in flight. nats.go
 // reports that as a conflict, but there may be none. A new leader may drop the earlier write. The key also stays
 // busy for a moment after the earlier write is acknowledged, so even a single writer can be rejected.
-func (b *natsRecords) writeWhenIdle(write func(context.Context) error) error {
+func (r *natsRecords) writeWhenIdle(write func(context.Context) error) error {
 	const keyBusy = jetstream.JSErrCodeStreamWrongLastSequenceConstant
-	ctx, cancel := context.WithTimeout(context.Background(), b.timeout)
+	ctx, cancel := context.WithTimeout(context.Background(), r.timeout)
 	defer cancel()
 	for pause := time.Millisecond; ; pause *= 2 {
 		err := write(ctx)
@@ -119,28 +119,28 @@ func (b *natsRecords) writeWhenIdle(write func(context.Context) error) error {
 	}
 }
 
-func (b *natsRecords) recordsWithPrefix(prefix string) (map[string]envelope, error) {
-	records, _, err := b.readRecords(prefix, b.timeout)
+func (r *natsRecords) recordsWithPrefix(prefix string) (map[string]envelope, error) {
+	records, _, err := r.readRecords(prefix, r.timeout)
 	return records, err
 }
 
 // readRecords returns the undamaged records whose keys begin with prefix, and the number of damaged records.
-func (b *natsRecords) readRecords(prefix string, timeout time.Duration) (records map[string]envelope, damaged int, err error) {
+func (r *natsRecords) readRecords(prefix string, timeout time.Duration) (records map[string]envelope, damaged int, err error) {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
-	watcher, err := b.keys.Watch(ctx, natsKey(prefix)+">", jetstream.IgnoreDeletes())
+	watcher, err := r.keys.Watch(ctx, natsKey(prefix)+">", jetstream.IgnoreDeletes())
 	if err != nil {
-		return nil, 0, b.callFailed(err)
+		return nil, 0, r.callFailed(err)
 	}
 	defer func() { _ = watcher.Stop() }()
 	entries, err := initialValues(ctx, watcher.Updates())
 	if err != nil {
-		return nil, 0, b.callFailed(err)
+		return nil, 0, r.callFailed(err)
 	}
 	records = map[string]envelope{}
 	for _, entry := range entries {
 		key := strings.Replace(entry.Key(), ".", "/", 1)
-		if e, ok := b.decodeEntry(key, entry); ok {
+		if e, ok := r.decodeEntry(key, entry); ok {
 			records[key] = e
 		} else {
 			damaged++
@@ -171,17 +171,17 @@ func initialValues[T comparable](ctx context.Context, updates <-chan T) ([]T, er
 	}
 }
 
-func (b *natsRecords) watch(key string, changed func(envelope)) (stop func()) {
+func (r *natsRecords) watch(key string, changed func(envelope)) (stop func()) {
 	ctx, stop := context.WithCancel(context.Background())
 	go func() {
 		newest := uint64(0)
 		for ctx.Err() == nil {
-			b.forwardUpdates(ctx, b.startWatcher(ctx, key), func(entry jetstream.KeyValueEntry) {
+			r.forwardUpdates(ctx, r.startWatcher(ctx, key), func(entry jetstream.KeyValueEntry) {
 				if entry.Revision() <= newest { // a new watcher first delivers the current value
 					return
 				}
 				newest = entry.Revision()
-				if e, ok := b.decodeEntry(key, entry); ok {
+				if e, ok := r.decodeEntry(key, entry); ok {
 					changed(e)
 				}
 			})
@@ -192,12 +192,12 @@ func (b *natsRecords) watch(key string, changed func(envelope)) (stop func()) {
 
 // forwardUpdates passes a watcher's entries to changed until ctx ends or the client reconnects. It stops at a
 // reconnect because the server may have forgotten the watcher, and the watcher would be slow to notice.
-func (b *natsRecords) forwardUpdates(ctx context.Context, watcher jetstream.KeyWatcher, changed func(jetstream.KeyValueEntry)) {
+func (r *natsRecords) forwardUpdates(ctx context.Context, watcher jetstream.KeyWatcher, changed func(jetstream.KeyValueEntry)) {
 	if watcher == nil {
 		return
 	}
 	defer func() { _ = watcher.Stop() }()
-	again := b.reconnected.next()
+	again := r.reconnected.next()
 	for {
 		select {
 		case entry, open := <-watcher.Updates():
@@ -217,11 +217,11 @@ func (b *natsRecords) forwardUpdates(ctx context.Context, watcher jetstream.KeyW
 
 // startWatcher retries until a server creates a watcher that ends with ctx. It returns nil if ctx
 // ends first. A server that is still starting may not answer at all, so each try has a timeout.
-func (b *natsRecords) startWatcher(ctx context.Context, key string) jetstream.KeyWatcher {
+func (r *natsRecords) startWatcher(ctx context.Context, key string) jetstream.KeyWatcher {
 	for ctx.Err() == nil {
 		each, cancel := context.WithCancel(ctx)
-		late := time.AfterFunc(b.timeout, cancel)
-		watcher, err := b.keys.Watch(each, natsKey(key), jetstream.IgnoreDeletes())
+		late := time.AfterFunc(r.timeout, cancel)
+		watcher, err := r.keys.Watch(each, natsKey(key), jetstream.IgnoreDeletes())
 		late.Stop()
 		if err == nil {
 			return watcher
@@ -242,55 +242,55 @@ type broadcast struct {
 }
 
 // next returns a channel that is closed at the next event.
-func (s *broadcast) next() <-chan struct{} {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.wait == nil {
-		s.wait = make(chan struct{})
+func (b *broadcast) next() <-chan struct{} {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.wait == nil {
+		b.wait = make(chan struct{})
 	}
-	return s.wait
+	return b.wait
 }
 
-func (s *broadcast) wakeAll() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.wait != nil {
-		close(s.wait)
-		s.wait = nil
+func (b *broadcast) wakeAll() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.wait != nil {
+		close(b.wait)
+		b.wait = nil
 	}
 }
 
 // messageSubject returns the NATS subject for messages about a key.
-func (b *natsRecords) messageSubject(key string) string { return b.name + ".told." + natsKey(key) }
+func (r *natsRecords) messageSubject(key string) string { return r.name + ".told." + natsKey(key) }
 
-func (b *natsRecords) publish(key string, text []byte) error {
-	if err := b.conn.Publish(b.messageSubject(key), text); err != nil {
-		return b.callFailed(err)
+func (r *natsRecords) publish(key string, text []byte) error {
+	if err := r.conn.Publish(r.messageSubject(key), text); err != nil {
+		return r.callFailed(err)
 	}
 	return nil
 }
 
-func (b *natsRecords) subscribe(key string, heard func(text []byte)) (stop func()) {
-	s, err := b.conn.Subscribe(b.messageSubject(key), func(m *nats.Msg) { heard(m.Data) })
+func (r *natsRecords) subscribe(key string, heard func(text []byte)) (stop func()) {
+	s, err := r.conn.Subscribe(r.messageSubject(key), func(m *nats.Msg) { heard(m.Data) })
 	if err != nil { // the store is closed
 		return func() {}
 	}
 	return func() { _ = s.Unsubscribe() }
 }
 
-func (b *natsRecords) isShared() bool { return true }
+func (r *natsRecords) isShared() bool { return true }
 
-func (b *natsRecords) checkWritable() error {
-	if err := b.err(); err != nil || !b.noFileSpace.Load() {
+func (r *natsRecords) checkWritable() error {
+	if err := r.err(); err != nil || !r.noFileSpace.Load() {
 		return err
 	}
 	return ErrNoSpace
 }
 
-func (b *natsRecords) close() error {
-	b.isClosing.Store(true)
-	b.stopProbing()
-	b.conn.Close()
-	b.probing.Wait()
+func (r *natsRecords) close() error {
+	r.isClosing.Store(true)
+	r.stopProbing()
+	r.conn.Close()
+	r.probing.Wait()
 	return nil
 }

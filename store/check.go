@@ -82,9 +82,9 @@ func scanStoreFile(dir string) (scanResult, error) {
 	return f, f.checkSchema()
 }
 
-func (f scanResult) countRecords(now time.Time) Report {
-	r := Report{Damaged: f.damaged, Unfinished: f.torn, Lost: f.lost}
-	for key, e := range f.newest {
+func (s scanResult) countRecords(now time.Time) Report {
+	r := Report{Damaged: s.damaged, Unfinished: s.torn, Lost: s.lost}
+	for key, e := range s.newest {
 		if !strings.HasPrefix(key, linkKeys) {
 			continue
 		}

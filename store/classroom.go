@@ -68,14 +68,14 @@ func (s *Store) PutClassroom(code string, r Classroom) (Classroom, error) {
 	return r, err
 }
 
-// Onto returns r with the version of stored, so that PutClassroom replaces the stored classroom with r.
-func (r Classroom) Onto(stored Classroom) Classroom {
-	r.version = stored.version
-	return r
+// Onto returns c with the version of stored, so that PutClassroom replaces the stored classroom with c.
+func (c Classroom) Onto(stored Classroom) Classroom {
+	c.version = stored.version
+	return c
 }
 
-// Newer reports whether a shared store received r after the other classroom.
-func (r Classroom) Newer(than Classroom) bool { return r.version > than.version }
+// Newer reports whether a shared store received c after the other classroom.
+func (c Classroom) Newer(than Classroom) bool { return c.version > than.version }
 
 // WatchClassroom calls changed, from one goroutine, with each state of a classroom that a server stores,
 // until stop is called. A store that is not shared never calls it.

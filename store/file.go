@@ -103,102 +103,102 @@ func Open(dir string, log *slog.Logger) (*Store, error) {
 }
 
 // close closes the store and unlocks its folder. Everything acknowledged is on disk already.
-func (s *fileRecords) close() error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if errors.Is(s.failed, errClosed) {
+func (r *fileRecords) close() error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if errors.Is(r.failed, errClosed) {
 		return nil
 	}
-	err := s.closeDatabase()
-	s.failed = errClosed
-	return errors.Join(err, s.lock.Close())
+	err := r.closeDatabase()
+	r.failed = errClosed
+	return errors.Join(err, r.lock.Close())
 }
 
-func (s *fileRecords) err() error {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
-	return s.failed
+func (r *fileRecords) err() error {
+	r.mu.RLock()
+	defer r.mu.RUnlock()
+	return r.failed
 }
 
 // dataFilePath returns the path of the data file.
-func (s *fileRecords) dataFilePath() string { return filepath.Join(s.dir, fileName) }
+func (r *fileRecords) dataFilePath() string { return filepath.Join(r.dir, fileName) }
 
 // repairAndOpen checks the data file, repairs it if necessary, and opens it.
-func (s *fileRecords) repairAndOpen() error {
-	data, err := os.ReadFile(s.dataFilePath())
+func (r *fileRecords) repairAndOpen() error {
+	data, err := os.ReadFile(r.dataFilePath())
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return fmt.Errorf("cannot read the store: %w", err)
 	}
 	f := scanRecords(data)
 	if err := f.checkSchema(); err != nil {
-		return fmt.Errorf("cannot use the data folder %s: %w", s.dir, err)
+		return fmt.Errorf("cannot use the data folder %s: %w", r.dir, err)
 	}
-	before, err := hasMarkFile(s.dir)
+	before, err := hasMarkFile(r.dir)
 	if err != nil {
 		return fmt.Errorf("cannot read the data folder: %w", err)
 	}
 	if isRemainsOfLostStore(data, f, before) {
-		if err := s.resetLostFile(data); err != nil {
+		if err := r.resetLostFile(data); err != nil {
 			return err
 		}
 		f = scanResult{}
-	} else if err := s.repair(data, f); err != nil {
+	} else if err := r.repair(data, f); err != nil {
 		return err
 	}
-	if err := s.openDatabase(f); err != nil {
+	if err := r.openDatabase(f); err != nil {
 		return err
 	}
-	if err := s.writeMarkFile(); err != nil {
-		return errors.Join(fmt.Errorf("cannot write to the data folder: %w", err), s.closeDatabase())
+	if err := r.writeMarkFile(); err != nil {
+		return errors.Join(fmt.Errorf("cannot write to the data folder: %w", err), r.closeDatabase())
 	}
 	return nil
 }
 
 // corruptCopyPath returns the path for a copy of the damaged data file.
-func (s *fileRecords) corruptCopyPath() string {
-	return s.dataFilePath() + ".corrupt-" + s.now().UTC().Format("20060102T150405Z")
+func (r *fileRecords) corruptCopyPath() string {
+	return r.dataFilePath() + ".corrupt-" + r.now().UTC().Format("20060102T150405Z")
 }
 
 // openDatabase opens the data file, which must be undamaged.
-func (s *fileRecords) openDatabase(f scanResult) error {
+func (r *fileRecords) openDatabase(f scanResult) error {
 	var err error
 	// Create the file before buntdb does, because buntdb would let other users read it.
-	if s.data, err = os.OpenFile(s.dataFilePath(), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
+	if r.data, err = os.OpenFile(r.dataFilePath(), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
 		return fmt.Errorf("cannot open the store: %w", err)
 	}
-	if s.db, err = buntdb.Open(s.dataFilePath()); err != nil {
-		return fmt.Errorf("cannot open the store %s: %w", s.dataFilePath(), errors.Join(err, s.data.Close()))
+	if r.db, err = buntdb.Open(r.dataFilePath()); err != nil {
+		return fmt.Errorf("cannot open the store %s: %w", r.dataFilePath(), errors.Join(err, r.data.Close()))
 	}
 	// The store syncs and compacts the file itself. buntdb ignores the errors of its fsync, and does not sync the
 	// folder after it has renamed a compacted file.
-	if err := s.db.SetConfig(buntdb.Config{SyncPolicy: buntdb.Never, AutoShrinkDisabled: true}); err != nil {
-		return errors.Join(err, s.closeDatabase())
+	if err := r.db.SetConfig(buntdb.Config{SyncPolicy: buntdb.Never, AutoShrinkDisabled: true}); err != nil {
+		return errors.Join(err, r.closeDatabase())
 	}
-	info, err := s.data.Stat()
+	info, err := r.data.Stat()
 	if err != nil {
-		return errors.Join(err, s.closeDatabase())
+		return errors.Join(err, r.closeDatabase())
 	}
-	s.size = info.Size()
-	s.live = f.liveBytes()
+	r.size = info.Size()
+	r.live = f.liveBytes()
 	if _, there := f.newest[schemaKey]; there {
 		return nil
 	}
-	if err := s.writeRecord(schemaKey, envelope{body: schema}); err != nil {
-		return errors.Join(err, s.closeDatabase())
+	if err := r.writeRecord(schemaKey, envelope{body: schema}); err != nil {
+		return errors.Join(err, r.closeDatabase())
 	}
-	return syncFolder(s.dir)
+	return syncFolder(r.dir)
 }
 
 // closeDatabase closes the file.
-func (s *fileRecords) closeDatabase() error {
+func (r *fileRecords) closeDatabase() error {
 	var err error
-	if s.db != nil {
-		err = s.db.Close()
+	if r.db != nil {
+		err = r.db.Close()
 	}
-	if s.data != nil {
-		err = errors.Join(err, s.data.Close())
+	if r.data != nil {
+		err = errors.Join(err, r.data.Close())
 	}
-	s.db = nil
-	s.data = nil
+	r.db = nil
+	r.data = nil
 	return err
 }

@@ -31,16 +31,16 @@ type natsArchives struct {
 	orphanAge time.Duration
 }
 
-func (o natsArchives) objectStoreName() string { return o.bucket.name + "-files" }
+func (a natsArchives) objectStoreName() string { return a.bucket.name + "-files" }
 
-func (o natsArchives) streamName() string { return "OBJ_" + o.objectStoreName() }
+func (a natsArchives) streamName() string { return "OBJ_" + a.objectStoreName() }
 
 // withObjectStore calls f with the object store. Unless create is set, it returns ErrNotFound if
 // there is none.
-func (o natsArchives) withObjectStore(ctx context.Context, create bool, f func(context.Context, jetstream.ObjectStore) error) error {
+func (a natsArchives) withObjectStore(ctx context.Context, create bool, f func(context.Context, jetstream.ObjectStore) error) error {
 	ctx, cancel := context.WithTimeout(ctx, transferTimeout)
 	defer cancel()
-	store, err := o.openObjectStore(ctx, create)
+	store, err := a.openObjectStore(ctx, create)
 	if err == nil {
 		err = f(ctx, store)
 	}
@@ -50,40 +50,40 @@ func (o natsArchives) withObjectStore(ctx context.Context, create bool, f func(c
 	case errors.Is(err, jetstream.ErrBucketNotFound), errors.Is(err, jetstream.ErrObjectNotFound):
 		return ErrNotFound
 	case lacksSpace(err):
-		if !o.bucket.noFileSpace.Swap(true) {
-			o.bucket.log.Error("opened files cannot be stored", "err", ErrNoSpace, "cause", err)
+		if !a.bucket.noFileSpace.Swap(true) {
+			a.bucket.log.Error("opened files cannot be stored", "err", ErrNoSpace, "cause", err)
 		}
 		return ErrNoSpace
 	}
-	return o.bucket.callFailed(err)
+	return a.bucket.callFailed(err)
 }
 
-func (o natsArchives) openObjectStore(ctx context.Context, create bool) (jetstream.ObjectStore, error) {
+func (a natsArchives) openObjectStore(ctx context.Context, create bool) (jetstream.ObjectStore, error) {
 	if create {
-		if err := o.prepareStream(ctx); err != nil {
+		if err := a.prepareStream(ctx); err != nil {
 			return nil, err
 		}
 	}
-	lookup, cancel := context.WithTimeout(ctx, o.bucket.timeout)
+	lookup, cancel := context.WithTimeout(ctx, a.bucket.timeout)
 	defer cancel()
-	return o.bucket.js.ObjectStore(lookup, o.objectStoreName())
+	return a.bucket.js.ObjectStore(lookup, a.objectStoreName())
 }
 
 // prepareStream creates the stream of the object store as CreateObjectStore does, but without direct reads. So the
 // leader answers every read, and each server sees a new file at once. In a stream of an earlier release, it turns
 // direct reads off. Running servers notice that, because they open the object store for each call.
-func (o natsArchives) prepareStream(ctx context.Context) error {
-	js := o.bucket.js
-	lookup, cancel := context.WithTimeout(ctx, o.bucket.timeout)
+func (a natsArchives) prepareStream(ctx context.Context) error {
+	js := a.bucket.js
+	lookup, cancel := context.WithTimeout(ctx, a.bucket.timeout)
 	defer cancel()
-	stream, err := js.Stream(lookup, o.streamName())
+	stream, err := js.Stream(lookup, a.streamName())
 	if errors.Is(err, jetstream.ErrStreamNotFound) {
 		_, err = js.CreateStream(ctx, jetstream.StreamConfig{
-			Name:        o.streamName(),
-			Subjects:    []string{o.chunkSubject(">"), o.infoSubjects()},
+			Name:        a.streamName(),
+			Subjects:    []string{a.chunkSubject(">"), a.infoSubjects()},
 			Description: "Files that were opened in Interleave",
 			MaxBytes:    objectBytes,
-			Replicas:    o.bucket.replicas,
+			Replicas:    a.bucket.replicas,
 			Discard:     jetstream.DiscardNew,
 			AllowRollup: true,
 		})
@@ -98,16 +98,16 @@ func (o natsArchives) prepareStream(ctx context.Context) error {
 	if config := stream.CachedInfo().Config; config.AllowDirect {
 		config.AllowDirect = false
 		if _, err := js.UpdateStream(lookup, config); err != nil { // the account may lack the permission
-			o.bucket.log.Warn("other servers may not see a new file at once: turn allow_direct off", "stream", config.Name, "err", err)
+			a.bucket.log.Warn("other servers may not see a new file at once: turn allow_direct off", "stream", config.Name, "err", err)
 		}
 	}
 	return nil
 }
 
-func (o natsArchives) save(ctx context.Context, id string, packed []byte, within int64) error {
+func (a natsArchives) save(ctx context.Context, id string, packed []byte, within int64) error {
 	// The upload must not be cancelled. Put would try to delete its chunks with the cancelled context, and leave them.
-	return o.withObjectStore(context.WithoutCancel(ctx), true, func(ctx context.Context, store jetstream.ObjectStore) error {
-		if err := o.purgeOrphanChunks(ctx, store); err != nil {
+	return a.withObjectStore(context.WithoutCancel(ctx), true, func(ctx context.Context, store jetstream.ObjectStore) error {
+		if err := a.purgeOrphanChunks(ctx, store); err != nil {
 			return err
 		}
 		infos, err := listObjects(ctx, store)
@@ -122,19 +122,19 @@ func (o natsArchives) save(ctx context.Context, id string, packed []byte, within
 			meta.Metadata[name] = ""
 		}
 		if _, err = store.Put(ctx, meta, bytes.NewReader(packed)); err == nil {
-			o.bucket.noFileSpace.Store(false)
+			a.bucket.noFileSpace.Store(false)
 		}
 		return err
 	})
 }
 
-func (o natsArchives) load(ctx context.Context, id string) (packed []byte, err error) {
-	err = o.withObjectStore(ctx, false, func(ctx context.Context, store jetstream.ObjectStore) error {
+func (a natsArchives) load(ctx context.Context, id string) (packed []byte, err error) {
+	err = a.withObjectStore(ctx, false, func(ctx context.Context, store jetstream.ObjectStore) error {
 		info, err := store.GetInfo(ctx, id)
 		if err != nil {
 			return err
 		}
-		packed, err = o.readChunks(ctx, info)
+		packed, err = a.readChunks(ctx, info)
 		return err
 	})
 	return packed, err
@@ -142,15 +142,15 @@ func (o natsArchives) load(ctx context.Context, id string) (packed []byte, err e
 
 // readChunks returns the content of an object from the stream's leader. The object store's own Get may read from a
 // replica that lags, and then takes the chunks that have arrived there for all of them.
-func (o natsArchives) readChunks(ctx context.Context, info *jetstream.ObjectInfo) ([]byte, error) {
-	stream, err := o.bucket.js.Stream(ctx, o.streamName())
+func (a natsArchives) readChunks(ctx context.Context, info *jetstream.ObjectInfo) ([]byte, error) {
+	stream, err := a.bucket.js.Stream(ctx, a.streamName())
 	if err != nil {
 		return nil, err
 	}
 	var content []byte
 	var sequence uint64
 	for n := range info.Chunks {
-		chunk, err := stream.GetMsg(ctx, sequence+1, jetstream.WithGetMsgSubject(o.chunkSubject(info.NUID)))
+		chunk, err := stream.GetMsg(ctx, sequence+1, jetstream.WithGetMsgSubject(a.chunkSubject(info.NUID)))
 		if errors.Is(err, jetstream.ErrMsgNotFound) {
 			return nil, fmt.Errorf("%w: it has %d of %d chunks", errDamagedArchive, n, info.Chunks)
 		}
@@ -168,10 +168,10 @@ func (o natsArchives) readChunks(ctx context.Context, info *jetstream.ObjectInfo
 	return content, nil
 }
 
-func (o natsArchives) status(ctx context.Context, id string) (status fileStatus, err error) {
-	ctx, cancel := context.WithTimeout(ctx, o.bucket.timeout)
+func (a natsArchives) status(ctx context.Context, id string) (status fileStatus, err error) {
+	ctx, cancel := context.WithTimeout(ctx, a.bucket.timeout)
 	defer cancel()
-	err = o.withObjectStore(ctx, false, func(ctx context.Context, store jetstream.ObjectStore) error {
+	err = a.withObjectStore(ctx, false, func(ctx context.Context, store jetstream.ObjectStore) error {
 		info, err := store.GetInfo(ctx, id, jetstream.GetObjectInfoShowDeleted())
 		if err == nil && info.Deleted {
 			status = fileRemoved
@@ -184,8 +184,8 @@ func (o natsArchives) status(ctx context.Context, id string) (status fileStatus,
 	return status, err
 }
 
-func (o natsArchives) list() (all []Kept, err error) {
-	err = o.withObjectStore(context.Background(), false, func(ctx context.Context, store jetstream.ObjectStore) error {
+func (a natsArchives) list() (all []Kept, err error) {
+	err = a.withObjectStore(context.Background(), false, func(ctx context.Context, store jetstream.ObjectStore) error {
 		infos, err := listObjects(ctx, store)
 		all = describeObjects(infos)
 		return err
@@ -219,8 +219,8 @@ func describeObjects(infos []*jetstream.ObjectInfo) (all []Kept) {
 	return all
 }
 
-func (o natsArchives) remove(id string) error {
-	return o.withObjectStore(context.Background(), true, func(ctx context.Context, store jetstream.ObjectStore) error {
+func (a natsArchives) remove(id string) error {
+	return a.withObjectStore(context.Background(), true, func(ctx context.Context, store jetstream.ObjectStore) error {
 		err := store.Delete(ctx, id)
 		if errors.Is(err, jetstream.ErrObjectNotFound) { // only an object can be marked as deleted
 			if _, err = store.PutBytes(ctx, id, nil); err == nil {
@@ -230,22 +230,22 @@ func (o natsArchives) remove(id string) error {
 		if err != nil {
 			return err
 		}
-		return o.purgeOrphanChunks(ctx, store)
+		return a.purgeOrphanChunks(ctx, store)
 	})
 }
 
 // chunkSubject returns the subject of an object's chunks, as NATS defines it (ADR-20).
-func (o natsArchives) chunkSubject(nuid string) string {
-	return "$O." + o.objectStoreName() + ".C." + nuid
+func (a natsArchives) chunkSubject(nuid string) string {
+	return "$O." + a.objectStoreName() + ".C." + nuid
 }
 
 // infoSubjects matches the subjects of the objects' descriptions.
-func (o natsArchives) infoSubjects() string { return "$O." + o.objectStoreName() + ".M.>" }
+func (a natsArchives) infoSubjects() string { return "$O." + a.objectStoreName() + ".M.>" }
 
 // countChunks returns the stream of the object store, and its number of chunks for each subject
 // that matches a filter.
-func (o natsArchives) countChunks(ctx context.Context, filter string) (jetstream.Stream, map[string]uint64, error) {
-	stream, err := o.bucket.js.Stream(ctx, o.streamName())
+func (a natsArchives) countChunks(ctx context.Context, filter string) (jetstream.Stream, map[string]uint64, error) {
+	stream, err := a.bucket.js.Stream(ctx, a.streamName())
 	if err != nil {
 		return nil, nil, err
 	}
@@ -258,8 +258,8 @@ func (o natsArchives) countChunks(ctx context.Context, filter string) (jetstream
 
 // purgeOrphanChunks purges old chunks that belong to no object. They are left when two servers save
 // one file at the same time, or when a server crashes while it saves one.
-func (o natsArchives) purgeOrphanChunks(ctx context.Context, store jetstream.ObjectStore) error {
-	stream, chunks, err := o.countChunks(ctx, o.chunkSubject(">"))
+func (a natsArchives) purgeOrphanChunks(ctx context.Context, store jetstream.ObjectStore) error {
+	stream, chunks, err := a.countChunks(ctx, a.chunkSubject(">"))
 	if err != nil {
 		return err
 	}
@@ -272,11 +272,11 @@ func (o natsArchives) purgeOrphanChunks(ctx context.Context, store jetstream.Obj
 		return err
 	}
 	for _, info := range infos {
-		delete(chunks, o.chunkSubject(info.NUID))
+		delete(chunks, a.chunkSubject(info.NUID))
 	}
 	for subject := range chunks {
 		last, err := stream.GetLastMsgForSubject(ctx, subject)
-		if err == nil && now.Sub(last.Time) >= o.orphanAge && !o.chunksMayBeInUse(ctx, store, subject) {
+		if err == nil && now.Sub(last.Time) >= a.orphanAge && !a.chunksMayBeInUse(ctx, store, subject) {
 			err = stream.Purge(ctx, jetstream.WithPurgeSubject(subject))
 		}
 		if err != nil && !errors.Is(err, jetstream.ErrMsgNotFound) { // otherwise another server has swept it
@@ -289,13 +289,13 @@ func (o natsArchives) purgeOrphanChunks(ctx context.Context, store jetstream.Obj
 // chunksMayBeInUse reports whether the chunks with the given subject may belong to an object. A purge cannot
 // be undone, so it returns true when in doubt: after an error, or if the list of objects and the stream
 // disagree on the number of objects.
-func (o natsArchives) chunksMayBeInUse(ctx context.Context, store jetstream.ObjectStore, subject string) bool {
+func (a natsArchives) chunksMayBeInUse(ctx context.Context, store jetstream.ObjectStore, subject string) bool {
 	infos, err := store.List(ctx, jetstream.ListObjectsShowDeleted())
 	if err != nil && !errors.Is(err, jetstream.ErrNoObjectsFound) {
 		return true
 	}
-	_, records, err := o.countChunks(ctx, o.infoSubjects())
+	_, records, err := a.countChunks(ctx, a.infoSubjects())
 	return err != nil || len(records) != len(infos) || slices.ContainsFunc(infos, func(info *jetstream.ObjectInfo) bool {
-		return !info.Deleted && o.chunkSubject(info.NUID) == subject
+		return !info.Deleted && a.chunkSubject(info.NUID) == subject
 	})
 }

@@ -32,12 +32,12 @@ func isMissingPathError(err error) bool {
 }
 
 // writeMarkFile writes the file that shows that the folder has a store, unless it exists.
-func (s *fileRecords) writeMarkFile() error {
-	there, err := hasMarkFile(s.dir)
+func (r *fileRecords) writeMarkFile() error {
+	there, err := hasMarkFile(r.dir)
 	if err != nil || there {
 		return err
 	}
-	return writeAtomically(filepath.Join(s.dir, markName), []byte(markText))
+	return writeAtomically(filepath.Join(r.dir, markName), []byte(markText))
 }
 
 // isRemainsOfLostStore reports whether the data file belonged to a store that has lost all its records. That
@@ -51,19 +51,19 @@ func isRemainsOfLostStore(data []byte, f scanResult, marked bool) bool {
 }
 
 // resetLostFile copies the remains of a lost store aside, empties the file and logs the loss.
-func (s *fileRecords) resetLostFile(data []byte) error {
-	s.damaged.Add(1)
+func (r *fileRecords) resetLostFile(data []byte) error {
+	r.damaged.Add(1)
 	aside := "nothing, it is empty"
 	if len(data) > 0 {
 		var err error
-		if aside, err = writeUnderFreeName(s.corruptCopyPath(), data); err != nil {
+		if aside, err = writeUnderFreeName(r.corruptCopyPath(), data); err != nil {
 			return fmt.Errorf("the store has lost everything and cannot be copied aside: %w", err)
 		}
-		if err := writeAtomically(s.dataFilePath(), nil); err != nil {
+		if err := writeAtomically(r.dataFilePath(), nil); err != nil {
 			return fmt.Errorf("the store has lost everything and cannot be begun anew: %w", err)
 		}
 	}
 	const message = "the store has lost all its links: if there is a backup, put it in the place of the file"
-	s.log.Error(message, "file", s.dataFilePath(), "bytes", len(data), "copy", aside)
+	r.log.Error(message, "file", r.dataFilePath(), "bytes", len(data), "copy", aside)
 	return nil
 }

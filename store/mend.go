@@ -17,52 +17,52 @@ const (
 )
 
 // checkSchema returns an error if the file has a schema that this program does not know.
-func (f scanResult) checkSchema() error {
-	if e, there := f.newest[schemaKey]; there && e.body != schema {
+func (s scanResult) checkSchema() error {
+	if e, there := s.newest[schemaKey]; there && e.body != schema {
 		return fmt.Errorf("it has schema %s, this program knows %s: use a newer one", e.body, schema)
 	}
 	return nil
 }
 
 // repair leaves only whole records in the file, and compacts it if most of it is superseded.
-func (s *fileRecords) repair(data []byte, f scanResult) error {
+func (r *fileRecords) repair(data []byte, f scanResult) error {
 	switch {
 	case f.damaged > 0:
-		return s.salvageRecords(data, f)
+		return r.salvageRecords(data, f)
 	case f.torn > 0:
-		s.log.Warn("the end of the store was not finished and is cut off", "file", s.dataFilePath(), "bytes", f.torn)
-		return truncateFile(s.dataFilePath(), f.whole)
-	case f.whole > s.compactFrom && f.liveBytes() < f.whole/2:
-		return s.compact(f)
+		r.log.Warn("the end of the store was not finished and is cut off", "file", r.dataFilePath(), "bytes", f.torn)
+		return truncateFile(r.dataFilePath(), f.whole)
+	case f.whole > r.compactFrom && f.liveBytes() < f.whole/2:
+		return r.compact(f)
 	}
 	return nil
 }
 
 // compact replaces the file with its newest records. If they cannot be written, as on a full disk,
 // the old file stays in use, and the next attempt waits until it has grown.
-func (s *fileRecords) compact(f scanResult) error {
-	s.retryFrom = 0
-	if err := writeReplacement(s.dataFilePath(), f.compactedFile(s.now())); err != nil {
-		s.retryFrom = f.whole + f.whole/8
-		s.log.Warn("the store is not compacted, and keeps its file", "file", s.dataFilePath(), "err", wrapIfDiskFull(err))
+func (r *fileRecords) compact(f scanResult) error {
+	r.retryFrom = 0
+	if err := writeReplacement(r.dataFilePath(), f.compactedFile(r.now())); err != nil {
+		r.retryFrom = f.whole + f.whole/8
+		r.log.Warn("the store is not compacted, and keeps its file", "file", r.dataFilePath(), "err", wrapIfDiskFull(err))
 		return nil
 	}
-	return commitReplacement(s.dataFilePath())
+	return commitReplacement(r.dataFilePath())
 }
 
 // salvageRecords saves a copy of a damaged data file, and replaces the file with its undamaged records. The
 // replacement is atomic, so the data file is never missing.
-func (s *fileRecords) salvageRecords(data []byte, f scanResult) error {
-	s.damaged.Add(int64(f.damaged))
-	aside, err := writeUnderFreeName(s.corruptCopyPath(), data)
+func (r *fileRecords) salvageRecords(data []byte, f scanResult) error {
+	r.damaged.Add(int64(f.damaged))
+	aside, err := writeUnderFreeName(r.corruptCopyPath(), data)
 	if err != nil {
 		return fmt.Errorf("the store is damaged and cannot be copied aside: %w", err)
 	}
-	if err := writeAtomically(s.dataFilePath(), f.compactedFile(s.now())); err != nil {
+	if err := writeAtomically(r.dataFilePath(), f.compactedFile(r.now())); err != nil {
 		return fmt.Errorf("the store is damaged and cannot be rewritten: %w", err)
 	}
 	const message = "the store was damaged: damaged links are gone, the others are kept"
-	s.log.Error(message, "damaged", f.damaged, "kept", len(f.newest), "copy", aside)
+	r.log.Error(message, "damaged", f.damaged, "kept", len(f.newest), "copy", aside)
 	return nil
 }
 

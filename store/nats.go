@@ -131,12 +131,12 @@ func lacksSpace(err error) bool {
 
 // awaitBucket opens the bucket. While another server is creating the bucket, a cluster may drop requests or
 // not know the bucket yet. awaitBucket therefore retries, and doubles the timeout each time.
-func (b *natsRecords) awaitBucket() (err error) {
+func (r *natsRecords) awaitBucket() (err error) {
 	const temporarilyUnavailable = 10008
 	for patience := firstOpenTimeout; patience <= lastOpenTimeout; patience *= 2 {
 		ctx, cancel := context.WithTimeout(context.Background(), patience)
-		if err = b.openBucket(ctx); err == nil {
-			err = b.checkLeader(ctx)
+		if err = r.openBucket(ctx); err == nil {
+			err = r.checkLeader(ctx)
 		}
 		refused, ok := errors.AsType[*jetstream.APIError](err)
 		isUnavailable := ok && refused.ErrorCode == temporarilyUnavailable
@@ -153,8 +153,8 @@ func (b *natsRecords) awaitBucket() (err error) {
 
 // checkLeader reads from the bucket to check that it has a leader. A cluster reports a new bucket as existing
 // before the bucket has a leader.
-func (b *natsRecords) checkLeader(ctx context.Context) error {
-	if _, err := b.keys.Get(ctx, probeKey); !errors.Is(err, jetstream.ErrKeyNotFound) {
+func (r *natsRecords) checkLeader(ctx context.Context) error {
+	if _, err := r.keys.Get(ctx, probeKey); !errors.Is(err, jetstream.ErrKeyNotFound) {
 		return err
 	}
 	return nil
@@ -162,32 +162,32 @@ func (b *natsRecords) checkLeader(ctx context.Context) error {
 
 // openBucket finds or creates the bucket. It never changes an existing bucket, because other servers would go
 // on using the settings that they read when they opened it.
-func (b *natsRecords) openBucket(ctx context.Context) error {
-	js, err := jetstream.New(b.conn)
+func (r *natsRecords) openBucket(ctx context.Context) error {
+	js, err := jetstream.New(r.conn)
 	if err != nil {
 		return err
 	}
-	b.js = js
-	if b.keys, err = js.KeyValue(ctx, b.name); !errors.Is(err, jetstream.ErrBucketNotFound) {
+	r.js = js
+	if r.keys, err = js.KeyValue(ctx, r.name); !errors.Is(err, jetstream.ErrBucketNotFound) {
 		return err
 	}
-	if _, err := js.CreateStream(ctx, b.bucketStream()); err != nil && !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
+	if _, err := js.CreateStream(ctx, r.bucketStream()); err != nil && !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
 		return err
 	}
-	b.keys, err = js.KeyValue(ctx, b.name)
+	r.keys, err = js.KeyValue(ctx, r.name)
 	return err
 }
 
 // bucketStream returns the stream configuration of a new bucket. It is the configuration that CreateKeyValue
 // uses, but without direct reads. So the leader answers every read, and each server sees the other servers'
 // writes at once. CreateKeyValue always turns direct reads on, even in an existing bucket.
-func (b *natsRecords) bucketStream() jetstream.StreamConfig {
+func (r *natsRecords) bucketStream() jetstream.StreamConfig {
 	return jetstream.StreamConfig{
-		Name:              "KV_" + b.name,
-		Subjects:          []string{"$KV." + b.name + ".>"},
+		Name:              "KV_" + r.name,
+		Subjects:          []string{"$KV." + r.name + ".>"},
 		Description:       "Short links and rooms of Interleave",
 		MaxBytes:          maxLiveBytes,
-		Replicas:          b.replicas,
+		Replicas:          r.replicas,
 		Discard:           jetstream.DiscardNew,
 		Duplicates:        2 * time.Minute,
 		MaxMsgsPerSubject: 1,

@@ -82,9 +82,9 @@ var keyPattern = regexp.MustCompile(`(?:\r\n|[0-9a-f] )([lr]/[a-z0-9]+|` + schem
 
 // forgetKeysIn drops the records of all keys that are named in a damaged stretch of the file. The stretch may
 // have held newer values for those keys, and an older value must not come back.
-func (f *scanResult) forgetKeysIn(stretch []byte) {
+func (s *scanResult) forgetKeysIn(stretch []byte) {
 	for _, m := range keyPattern.FindAllSubmatch(stretch, -1) {
-		delete(f.newest, string(m[1]))
+		delete(s.newest, string(m[1]))
 	}
 }
 
@@ -183,8 +183,8 @@ func encodeRecord(key, value string) []byte {
 }
 
 // liveBytes returns the total size of the newest record of each key.
-func (f scanResult) liveBytes() (size int64) {
-	for _, e := range f.newest {
+func (s scanResult) liveBytes() (size int64) {
+	for _, e := range s.newest {
 		size += e.size
 	}
 	return size
@@ -192,10 +192,10 @@ func (f scanResult) liveBytes() (size int64) {
 
 // compactedFile returns the content of a file that has only the newest records, without those that
 // are long expired.
-func (f scanResult) compactedFile(now time.Time) []byte {
+func (s scanResult) compactedFile(now time.Time) []byte {
 	var file []byte
-	for _, key := range slices.Sorted(maps.Keys(f.newest)) {
-		if e, ok := f.newest[key].afterCompaction(key, now); ok {
+	for _, key := range slices.Sorted(maps.Keys(s.newest)) {
+		if e, ok := s.newest[key].afterCompaction(key, now); ok {
 			file = append(file, encodeRecord(key, e.encode(key))...)
 		}
 	}

@@ -74,27 +74,27 @@ type writeProbe struct {
 	err error
 }
 
-func (s *fileRecords) checkWritable() error {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
-	if s.failed != nil {
-		return s.failed
+func (r *fileRecords) checkWritable() error {
+	r.mu.RLock()
+	defer r.mu.RUnlock()
+	if r.failed != nil {
+		return r.failed
 	}
-	if err := s.checkNotReplaced(); err != nil {
+	if err := r.checkNotReplaced(); err != nil {
 		return err
 	}
-	return cmp.Or(s.probe.tryWrite(filepath.Join(s.dir, probeName)), s.lastWrite.failure())
+	return cmp.Or(r.probe.tryWrite(filepath.Join(r.dir, probeName)), r.lastWrite.failure())
 }
 
 // checkNotReplaced returns ErrReplaced if the data file's path no longer leads to the open file, or if the
 // file has an unexpected length, as when a backup was copied over it.
-func (s *fileRecords) checkNotReplaced() error {
-	own, err := s.data.Stat()
+func (r *fileRecords) checkNotReplaced() error {
+	own, err := r.data.Stat()
 	if err != nil {
 		return nil // the next write will report the error
 	}
-	named, err := os.Stat(s.dataFilePath())
-	if err != nil || !os.SameFile(own, named) || named.Size() != s.size {
+	named, err := os.Stat(r.dataFilePath())
+	if err != nil || !os.SameFile(own, named) || named.Size() != r.size {
 		return ErrReplaced
 	}
 	return nil

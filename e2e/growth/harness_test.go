@@ -87,11 +87,11 @@ type countingResponse struct {
 	result result
 }
 
-func (w *countingResponse) Write(p []byte) (int, error) {
-	if w.Code != http.StatusOK {
-		w.result.refusal = http.StatusText(w.Code) + ": " + string(p)
+func (r *countingResponse) Write(p []byte) (int, error) {
+	if r.Code != http.StatusOK {
+		r.result.refusal = http.StatusText(r.Code) + ": " + string(p)
 	}
-	return w.result.Write(p)
+	return r.result.Write(p)
 }
 
 func newSite(t testing.TB) *web.Site {

@@ -41,8 +41,8 @@ type VersionResult struct {
 // The question is "How does the run end?" if asksEnding is set, or if in any version the run has failed, must fail or
 // is infeasible. Otherwise it is "What can happen after the step shown?". Each box describes only its own version, so
 // boxes with equal results have equal conclusions.
-func (a *Result) InEachVersion(asksEnding bool) *VersionResults {
-	g, isOpen := a.newVersionResults(boxSetups(a.At.Setup), asksEnding)
+func (r *Result) InEachVersion(asksEnding bool) *VersionResults {
+	g, isOpen := r.newVersionResults(boxSetups(r.At.Setup), asksEnding)
 	if !g.GivesEndings && !isOpen {
 		g.prepareOutlooks()
 	}
@@ -59,10 +59,10 @@ func (a *Result) InEachVersion(asksEnding bool) *VersionResults {
 // ownOutlook returns the outlook of a box, without the caveats that are not caused by the box's version. For example,
 // a run waits for a crashed node in every version, so the box does not mention that wait. But a box with a caveat
 // claims only that this run has no failure, and so must say that the run has not ended.
-func (b VersionResult) ownOutlook() Ending {
-	a := b.Of
-	o := b.Outlook
-	f := b.Of.Extended
+func (r VersionResult) ownOutlook() Ending {
+	a := r.Of
+	o := r.Outlook
+	f := r.Of.Extended
 	isOwnWait := o.Conclusion.Kind == CannotFail && a.isOwnWait()
 	needsSetting := f.finalWait().holds && f.awaited.needsSetting
 	if o.proof != nil && o.Panic == nil {
@@ -91,16 +91,16 @@ func (b VersionResult) ownOutlook() Ending {
 	return e
 }
 
-// isUnpatchedProven reports whether a stored search shows that the unpatched version cannot fail in a's settings.
-func (a *Result) isUnpatchedProven() bool {
-	o := a.UnderRole(engine.SetupUnpatched).Outlook()
+// isUnpatchedProven reports whether a stored search shows that the unpatched version cannot fail in r's settings.
+func (r *Result) isUnpatchedProven() bool {
+	o := r.UnderRole(engine.SetupUnpatched).Outlook()
 	return o != nil && o.proof != nil && o.proof.isSetupSafe
 }
 
 // newVersionResults returns a [VersionResults] with a box for each setup, but no answers yet. isOpen means that a
 // pending search may still change whether the boxes give endings or outlooks.
-func (a *Result) newVersionResults(setups []engine.Setup, givesEndings bool) (g *VersionResults, isOpen bool) {
-	g = &VersionResults{of: a, GivesEndings: givesEndings}
+func (r *Result) newVersionResults(setups []engine.Setup, givesEndings bool) (g *VersionResults, isOpen bool) {
+	g = &VersionResults{of: r, GivesEndings: givesEndings}
 	consider := func(of *Result) *Result {
 		isSettled, isPending := of.isSettled()
 		g.GivesEndings = g.GivesEndings || isSettled
@@ -109,10 +109,10 @@ func (a *Result) newVersionResults(setups []engine.Setup, givesEndings bool) (g 
 	}
 	for _, setup := range setups {
 		b := VersionResult{Setup: setup}
-		b.Panic = engine.Contain(func() { b.Of = consider(a.Under(setup)) })
+		b.Panic = engine.Contain(func() { b.Of = consider(r.Under(setup)) })
 		g.Versions = append(g.Versions, b)
 	}
-	if unpatched := a.UnderRole(engine.SetupUnpatched); !g.GivesEndings && unpatched != nil && unpatched != g.Versions[0].Of {
+	if unpatched := r.UnderRole(engine.SetupUnpatched); !g.GivesEndings && unpatched != nil && unpatched != g.Versions[0].Of {
 		consider(unpatched)
 	}
 	return g, isOpen
@@ -120,25 +120,25 @@ func (a *Result) newVersionResults(setups []engine.Setup, givesEndings bool) (g 
 
 // prepareOutlooks tells the source which searches the boxes are about to ask for. A panic of the model is left to fill,
 // which meets it again and knows whose box it belongs to.
-func (g *VersionResults) prepareOutlooks() {
+func (r *VersionResults) prepareOutlooks() {
 	_ = engine.Contain(func() {
 		var queries []OutlookQuery
-		for _, b := range g.Versions {
+		for _, b := range r.Versions {
 			if b.Of != nil && b.Of.hasOutlook() {
 				queries = append(queries, b.Of.outlookQuery())
 			}
 		}
-		g.of.source.Prepare(queries)
+		r.of.source.Prepare(queries)
 	})
 }
 
-// fill gives each box its ending or its outlook, as g.GivesEndings says. If isOpen is set and the
+// fill gives each box its ending or its outlook, as r.GivesEndings says. If isOpen is set and the
 // boxes do not give endings, they all say "Looking ahead…".
-func (g *VersionResults) fill(isOpen bool) {
+func (r *VersionResults) fill(isOpen bool) {
 	answer := func(a *Result) Ending {
 		switch {
-		case g.GivesEndings:
-			return g.endingOf(a)
+		case r.GivesEndings:
+			return r.endingOf(a)
 		case isOpen:
 			return Ending{
 				Outcome:    a.Extended.End,
@@ -149,28 +149,28 @@ func (g *VersionResults) fill(isOpen bool) {
 		}
 		return a.outlookAsEnding(a.outlookOfReportedBug())
 	}
-	for i := range g.Versions {
-		if b := &g.Versions[i]; b.Panic == nil {
+	for i := range r.Versions {
+		if b := &r.Versions[i]; b.Panic == nil {
 			b.Panic = engine.Contain(func() { b.Ending = answer(b.Of) })
 		}
-		if b := &g.Versions[i]; b.Panic != nil {
+		if b := &r.Versions[i]; b.Panic != nil {
 			b.Of = nil
 		}
 	}
-	g.announceCounterexamples()
+	r.announceCounterexamples()
 }
 
 // announceCounterexamples chooses the counterexample that each box announces, and the one that Next follows.
-func (g *VersionResults) announceCounterexamples() {
-	g.exchangeCounterexamples()
-	if g.of.shownStep() == g.of.Extended.Own {
-		g.Counterexample = g.ownBox().announcedCounterexample()
+func (r *VersionResults) announceCounterexamples() {
+	r.exchangeCounterexamples()
+	if r.of.shownStep() == r.of.Extended.Own {
+		r.Counterexample = r.ownBox().announcedCounterexample()
 	}
 }
 
 // ownBox returns the box of the run's own versions.
-func (g *VersionResults) ownBox() VersionResult {
-	return g.Versions[slices.IndexFunc(g.Versions, func(b VersionResult) bool { return b.Setup == g.of.At.Setup })]
+func (r *VersionResults) ownBox() VersionResult {
+	return r.Versions[slices.IndexFunc(r.Versions, func(b VersionResult) bool { return b.Setup == r.of.At.Setup })]
 }
 
 // boxSetups returns the setups of the boxes of a [VersionResults].
@@ -188,27 +188,27 @@ func boxSetups(own engine.Setup) []engine.Setup {
 
 // isSettled reports whether the run's result is already certain: it has failed, must fail, or is infeasible.
 // isPending is true if only a search can tell, and the source has declined that search.
-func (a *Result) isSettled() (isSettled, isPending bool) {
+func (r *Result) isSettled() (isSettled, isPending bool) {
 	needsSearch := func() bool {
-		return a.Extended.isEndPending() || a.Extended.IsPending && !a.Extended.IsKnown(a.shownStep())
+		return r.Extended.isEndPending() || r.Extended.IsPending && !r.Extended.IsKnown(r.shownStep())
 	}
 	settled := func() bool {
-		f := a.Extended
-		now := a.Extended.At(a.shownStep())
+		f := r.Extended
+		now := r.Extended.At(r.shownStep())
 		fails := f.End == Failed || f.End == Healed || now == Decided
 		isInfeasible := f.End == Unfit || now == Unfit
 		return fails || isInfeasible
 	}
 	if !settled() && needsSearch() {
-		a.ensureDecidedSteps()
+		r.ensureDecidedSteps()
 	}
 	return settled(), !settled() && needsSearch()
 }
 
 // endingOf returns the ending of the run in one version. It never calls a failure a regression; [Result.Contrast] does
 // that. Avoiding a regression of the patch is no [RunAvoidsBug]: the unpatched version avoids that too.
-func (g *VersionResults) endingOf(a *Result) Ending {
-	e := g.endingBesideOther(a)
+func (r *VersionResults) endingOf(a *Result) Ending {
+	e := r.endingBesideOther(a)
 	e.Conclusion.IsRegression = false
 	unpatched := a.UnderRole(engine.SetupUnpatched)
 	if e.Outcome == Well && unpatched != nil && !unpatched.Extended.EndsBadly() {
@@ -220,9 +220,9 @@ func (g *VersionResults) endingOf(a *Result) Ending {
 // endingBesideOther returns the ending of a result, adjusted for the other boxes. A failure is not called a
 // regression if another box violates the same property. The run is not called infeasible unless the other boxes say
 // so too.
-func (g *VersionResults) endingBesideOther(a *Result) Ending {
+func (r *VersionResults) endingBesideOther(a *Result) Ending {
 	e := a.RunEnding()
-	for _, other := range g.Versions {
+	for _, other := range r.Versions {
 		if other.Of == nil || other.Of == a {
 			continue
 		}
@@ -240,8 +240,8 @@ func (g *VersionResults) endingBesideOther(a *Result) Ending {
 // explains that failure. Otherwise it explains the failure that the box of the run's own versions names, or else the
 // failure that another box names. If the box of the patch announces a failure, the line on the patch mentions it.
 // Patched is set only if the patch prevents the failure that is explained.
-func (g *VersionResults) Explain(property string) Explanation {
-	a := g.of
+func (r *VersionResults) Explain(property string) Explanation {
+	a := r.of
 	var e Explanation
 	ok := false
 	f := a.Extended
@@ -250,7 +250,7 @@ func (g *VersionResults) Explain(property string) Explanation {
 	showsTheBugNow := f.causesFailure(step) && !f.isOtherProblem(step)
 	followsBoxes := f.Own > 0 && isAhead && !showsTheBugNow
 	if property == "" && followsBoxes {
-		e, ok = g.explainBoxes()
+		e, ok = r.explainBoxes()
 	}
 	if !ok {
 		e = a.Explain(property)
@@ -260,25 +260,25 @@ func (g *VersionResults) Explain(property string) Explanation {
 	}
 	last := len(e.Lines) - 1
 	endsWithPatch := last >= 0 && e.Lines[last].Topic == OfPatch
-	if endsWithPatch && len(g.Versions) > 1 && !e.tellsRemainingFailure {
-		e.Lines[last].Text = strings.TrimSpace(e.Lines[last].Text + " " + g.Versions[1].describeRiskBeside(e))
+	if endsWithPatch && len(r.Versions) > 1 && !e.tellsRemainingFailure {
+		e.Lines[last].Text = strings.TrimSpace(e.Lines[last].Text + " " + r.Versions[1].describeRiskBeside(e))
 	}
 	return e
 }
 
-// describeRiskBeside describes the failure that b, the box of the patch, announces. It adds the cause if e gives a
-// different cause. It returns "" if b announces no failure, or if e explains that failure already.
-func (b VersionResult) describeRiskBeside(e Explanation) string {
-	if b.Outlook == nil || b.Outlook.Failure != FailurePossible {
+// describeRiskBeside describes the failure that r, the box of the patch, announces. It adds the cause if e gives a
+// different cause. It returns "" if r announces no failure, or if e explains that failure already.
+func (r VersionResult) describeRiskBeside(e Explanation) string {
+	if r.Outlook == nil || r.Outlook.Failure != FailurePossible {
 		return ""
 	}
 	var why Why
-	risk := b.Of.Extended.describeRisk(b.Outlook.Property)
-	if path := b.announcedCounterexample(); path != nil {
-		why = path.Extended.Why(b.Outlook.Property)
+	risk := r.Of.Extended.describeRisk(r.Outlook.Property)
+	if path := r.announcedCounterexample(); path != nil {
+		why = path.Extended.Why(r.Outlook.Property)
 	}
 	switch {
-	case !b.Outlook.Conclusion.IsOtherProblem:
+	case !r.Outlook.Conclusion.IsOtherProblem:
 		return e.describeFailureWithPatch(risk, why)
 	case why.Cause == e.Cause:
 		return ""
@@ -288,9 +288,9 @@ func (b VersionResult) describeRiskBeside(e Explanation) string {
 
 // explainBoxes explains the first failure that a box names. It tries the box of the run's own versions
 // first. It returns false if no box names a failure.
-func (g *VersionResults) explainBoxes() (Explanation, bool) {
-	others := slices.DeleteFunc(slices.Clone(g.Versions), func(b VersionResult) bool { return b.Setup == g.of.At.Setup })
-	for _, b := range slices.Insert(others, 0, g.ownBox()) {
+func (r *VersionResults) explainBoxes() (Explanation, bool) {
+	others := slices.DeleteFunc(slices.Clone(r.Versions), func(b VersionResult) bool { return b.Setup == r.of.At.Setup })
+	for _, b := range slices.Insert(others, 0, r.ownBox()) {
 		var e Explanation
 		switch property := b.failureProperty(); {
 		case property == "":
@@ -303,7 +303,7 @@ func (g *VersionResults) explainBoxes() (Explanation, bool) {
 				continue
 			}
 			e = path.explainRun("", b.Of.shownStep())
-			if path != g.Counterexample {
+			if path != r.Counterexample {
 				e.Patched = nil // the patch would act in a run that the timeline does not show
 			}
 			f := b.Of.Extended
@@ -315,7 +315,7 @@ func (g *VersionResults) explainBoxes() (Explanation, bool) {
 				e.Lines[1].Text += " " + fmt.Sprintf(sayAloneToo, alone)
 			}
 		}
-		if b.Of != g.of {
+		if b.Of != r.of {
 			e.Version = sentences.SetupVersions(b.Setup)
 			if e.Patched == b.Of { // here the patched run is the one that fails, so it cannot be offered as the fix
 				e.Patched = nil
@@ -327,12 +327,12 @@ func (g *VersionResults) explainBoxes() (Explanation, bool) {
 }
 
 // failureProperty returns the property whose violation the box names, or "".
-func (b VersionResult) failureProperty() string {
+func (r VersionResult) failureProperty() string {
 	switch {
-	case b.Of == nil || b.IsPending:
+	case r.Of == nil || r.IsPending:
 		return ""
-	case b.Outlook != nil:
-		return b.Outlook.Property
+	case r.Outlook != nil:
+		return r.Outlook.Property
 	}
-	return b.Of.Extended.EndingProperty()
+	return r.Of.Extended.EndingProperty()
 }

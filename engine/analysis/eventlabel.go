@@ -10,11 +10,11 @@ import (
 //
 // The outlook has a label for each event that causes its failure, makes it inevitable or prevents it. The reader
 // must know which failure is meant, so the box of the run's own versions must name the same failure.
-func (g *VersionResults) Label(e engine.Event) Label {
-	f := g.of.Extended
-	step := g.of.shownStep()
-	box := g.ownBox()
-	o := cmp.Or(box.Outlook, g.of.Outlook())
+func (r *VersionResults) Label(e engine.Event) Label {
+	f := r.of.Extended
+	step := r.of.shownStep()
+	box := r.ownBox()
+	o := cmp.Or(box.Outlook, r.of.Outlook())
 	if o == nil {
 		return 0
 	}

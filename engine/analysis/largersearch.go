@@ -7,23 +7,23 @@ import "interleave/engine"
 // less safe than the bug. The other boxes then get the same search.
 
 // shareLargerSearch repeats the incomplete searches of the other boxes with the limit that the unpatched box needed.
-func (g *VersionResults) shareLargerSearch() {
-	unpatched := g.Versions[0].Outlook
+func (r *VersionResults) shareLargerSearch() {
+	unpatched := r.Versions[0].Outlook
 	if unpatched == nil || unpatched.proof == nil || !unpatched.proof.neededLastSearch {
 		return
 	}
-	for i := 1; i < len(g.Versions); i++ {
-		if b := &g.Versions[i]; b.Conclusion.Kind == SearchIncomplete && b.Outlook.Panic == nil {
+	for i := 1; i < len(r.Versions); i++ {
+		if b := &r.Versions[i]; b.Conclusion.Kind == SearchIncomplete && b.Outlook.Panic == nil {
 			_ = engine.Contain(func() { b.Ending = b.Of.outlookAsEnding(b.Of.largerOutlook()) })
 		}
 	}
-	g.announceCounterexamples()
+	r.announceCounterexamples()
 }
 
 // largerOutlook is like [Result.Outlook], but includes the last and largest search even if the version is not the
 // unpatched one. The result is not cached, so Outlook returns the same before and after this call.
-func (a *Result) largerOutlook() *Outlook {
-	o := a.findOutlook(true)
-	a.isPending = a.isPending || o.IsPending
-	return a.withModelFailure(o)
+func (r *Result) largerOutlook() *Outlook {
+	o := r.findOutlook(true)
+	r.isPending = r.isPending || o.IsPending
+	return r.withModelFailure(o)
 }

@@ -61,7 +61,7 @@ func (f *ExtendedRun) outlookQueryAt(step int, hasCounterexample bool) OutlookQu
 	}
 }
 
-// Search looks for a path to a failure from l's state and, if a failure is possible, gives the next events a
+// Search looks for a path to a failure from o's state and, if a failure is possible, gives the next events a
 // [Label], such as [PreventsFailure]. If the model panics, the result holds only the failure. The only
 // error is that of ctx.
 //
@@ -69,16 +69,16 @@ func (f *ExtendedRun) outlookQueryAt(step int, hasCounterexample bool) OutlookQu
 // counterexamples and of the report's run, and then tries seeded random runs. For the unpatched
 // version, a larger search comes last. An event prevents a failure if neither a failing nor an unexpanded
 // state can be reached after it.
-func (l OutlookQuery) Search(ctx context.Context) (*OutlookResult, error) {
-	stored, _ := results.Find(l.setup)
-	return l.searchGiven(ctx, stored, true)
+func (o OutlookQuery) Search(ctx context.Context) (*OutlookResult, error) {
+	stored, _ := results.Find(o.setup)
+	return o.searchGiven(ctx, stored, true)
 }
 
 // searchGiven is like Search, but takes the search result for the whole setup as an argument. usesAbstraction says
 // whether a stored proof on an abstraction counts.
-func (l OutlookQuery) searchGiven(ctx context.Context, whole explore.Result, usesAbstraction bool) (*OutlookResult, error) {
+func (o OutlookQuery) searchGiven(ctx context.Context, whole explore.Result, usesAbstraction bool) (*OutlookResult, error) {
 	seen := &OutlookResult{}
-	if panicked := engine.Contain(func() { seen = l.search(ctx, whole, usesAbstraction) }); panicked != nil {
+	if panicked := engine.Contain(func() { seen = o.search(ctx, whole, usesAbstraction) }); panicked != nil {
 		seen.panicked = panicked
 	}
 	if err := ctx.Err(); err != nil {
@@ -88,53 +88,53 @@ func (l OutlookQuery) searchGiven(ctx context.Context, whole explore.Result, use
 }
 
 // hasLastSearch reports whether a larger search follows the random runs.
-func (l OutlookQuery) hasLastSearch() bool {
-	if l.ignored != 0 {
+func (o OutlookQuery) hasLastSearch() bool {
+	if o.ignored != 0 {
 		return false
 	}
 	// A patch usually leaves no failure to find, so every step would pay for the larger search in vain.
-	return isUnpatched(l.setup) || l.isLarger
+	return isUnpatched(o.setup) || o.isLarger
 }
 
-func (l OutlookQuery) search(ctx context.Context, whole explore.Result, usesAbstraction bool) *OutlookResult {
-	f := newExtendedRunWithoutTail(l.setup, replayUncached(l.setup, nil))
-	f.excusesWaits = l.excusesWaits
+func (o OutlookQuery) search(ctx context.Context, whole explore.Result, usesAbstraction bool) *OutlookResult {
+	f := newExtendedRunWithoutTail(o.setup, replayUncached(o.setup, nil))
+	f.excusesWaits = o.excusesWaits
 	if len(f.roles) > maxProperties {
 		return &OutlookResult{}
 	}
 	s := newSearch(ctx, f, maxLabelStates)
-	q := s.newFailureQuery(l.from, l.ignored)
-	q.HasCounterexample = l.hasCounterexample
+	q := s.newFailureQuery(o.from, o.ignored)
+	q.HasCounterexample = o.hasCounterexample
 	isProven := f.isSetupProvenSafe(whole)
 	isAbstract := usesAbstraction && f.isAbstractionSafe()
-	if !l.hasCounterexample {
+	if !o.hasCounterexample {
 		q.KnownRuns = f.likelyFailingRuns(whole)
 		if !isProven && !isAbstract {
 			q.Runs = maxOutlookRuns
 		}
-		if q.Runs > 0 && l.hasLastSearch() {
+		if q.Runs > 0 && o.hasLastSearch() {
 			q.LastStates = maxLastStates
 		}
 	}
 	found, err := explore.FindFailure(ctx, f.Trace.Machine, q)
 	seen := &OutlookResult{path: counterexample{events: found.Counterexample, property: found.Property, isShortest: found.IsShortest}}
 	defer func() { seen.endingPanic = f.panics.first.Load() }()
-	if l.ignored != 0 {
+	if o.ignored != 0 {
 		return seen
 	}
-	if err != nil || found.Counterexample == nil && !l.hasCounterexample {
+	if err != nil || found.Counterexample == nil && !o.hasCounterexample {
 		seen.isSetupSafe = isProven || isAbstract
 		seen.isSafe = found.IsSafe || seen.isSetupSafe
 		if found.IsSafe && !isProven {
-			seen.spent = s.boundsBehindSafety(f, l.from, true)
+			seen.spent = s.boundsBehindSafety(f, o.from, true)
 		}
 		seen.neededLastSearch = found.IsSafe && found.Runs > 0 // random runs precede only the last search
-		seen.canStall = seen.isSafe && f.canStall(s.walker, l.from.state)
+		seen.canStall = seen.isSafe && f.canStall(s.walker, o.from.state)
 		isShownDirectly := isProven || found.IsSafe && !seen.spent.holds
 		seen.isAbstract = isAbstract && !isShownDirectly
 		return seen
 	}
-	seen.labels = s.labelNextEvents(f, l.from, found.SafeAfter)
+	seen.labels = s.labelNextEvents(f, o.from, found.SafeAfter)
 	seen.after = map[engine.Event]Prospect{}
 	for prospect, events := range map[Prospect][]int{FailurePossible: found.FailsAfter, FailureImpossible: found.SafeAfter} {
 		for _, e := range events {

@@ -69,16 +69,16 @@ func (c *resultCache) getOrCreate(at address.Address) *Result {
 	return a
 }
 
-// isOf reports whether a is the result of an address: the same setup, events and step.
-func (a *Result) isOf(at address.Address) bool {
-	isSameStep := a.At.Step == at.Step && a.At.Tail == at.Tail
-	if a.At.Setup != at.Setup || !isSameStep {
+// isOf reports whether r is the result of an address: the same setup, events and step.
+func (r *Result) isOf(at address.Address) bool {
+	isSameStep := r.At.Step == at.Step && r.At.Tail == at.Tail
+	if r.At.Setup != at.Setup || !isSameStep {
 		return false
 	}
-	if a.Extended == nil { // an opened file has only one run, which may be very long
-		return len(a.At.Schedule) == len(at.Schedule)
+	if r.Extended == nil { // an opened file has only one run, which may be very long
+		return len(r.At.Schedule) == len(at.Schedule)
 	}
-	return slices.Equal(a.At.Schedule, at.Schedule)
+	return slices.Equal(r.At.Schedule, at.Schedule)
 }
 
 // extend returns the source's extended run of a run.
@@ -98,87 +98,87 @@ func (c *resultCache) extendPreset(setup engine.Setup, schedule engine.Schedule)
 	return f
 }
 
-// ensureDecidedSteps asks the [Source] to run [ExtendedRun.Search] on a's extended run, if the extended run is still pending. If
-// the source declines, [Result.isPending] becomes true. It returns a.
-func (a *Result) ensureDecidedSteps() *Result {
-	if a.Extended != nil && a.Extended.IsPending {
-		a.Extended = a.source.Decide(a.Extended)
-		a.isPending = a.isPending || a.Extended.IsPending
+// ensureDecidedSteps asks the [Source] to run [ExtendedRun.Search] on r's extended run, if the extended run is still pending. If
+// the source declines, [Result.isPending] becomes true. It returns r.
+func (r *Result) ensureDecidedSteps() *Result {
+	if r.Extended != nil && r.Extended.IsPending {
+		r.Extended = r.source.Decide(r.Extended)
+		r.isPending = r.isPending || r.Extended.IsPending
 	}
-	return a
+	return r
 }
 
 // IsPending reports whether results are missing because the [Source] has declined a search. That may be a search for
 // this result, or for the same run under another setup.
-func (a *Result) IsPending() bool { return a.isPending }
+func (r *Result) IsPending() bool { return r.isPending }
 
-// shownStep returns the number of the step that a's address selects, which may lie in the tail. The
+// shownStep returns the number of the step that r's address selects, which may lie in the tail. The
 // result must have an extended run.
-func (a *Result) shownStep() int { return min(a.At.Step+a.At.Tail, a.Extended.Trace.Len()) }
+func (r *Result) shownStep() int { return min(r.At.Step+r.At.Tail, r.Extended.Trace.Len()) }
 
 // Run returns the steps of the address's schedule, without the tail, with their status and violations.
-func (a *Result) Run() *Run {
-	if a.run == nil {
-		a.run = ReplayWith(a.source.Replay, a.At)
-		if f := a.Extended; f != nil {
-			f.excuseStops(a.run)
-			f.applyExemptions(a.run)
+func (r *Result) Run() *Run {
+	if r.run == nil {
+		r.run = ReplayWith(r.source.Replay, r.At)
+		if f := r.Extended; f != nil {
+			f.excuseStops(r.run)
+			f.applyExemptions(r.run)
 		}
 	}
-	return a.run
+	return r.run
 }
 
 // Runs is like [Result.Run], but the result also has the second run of a comparison.
-func (a *Result) Runs() *Run {
-	if a.Second == nil {
-		return a.Run()
+func (r *Result) Runs() *Run {
+	if r.Second == nil {
+		return r.Run()
 	}
-	both := *a.Run()
-	both.Second = a.Second.Run()
+	both := *r.Run()
+	both.Second = r.Second.Run()
 	return &both
 }
 
 // Under returns the result of the same run and step under another setup. Each setup has its own tail.
 // So if the reader has gone three steps past the end of a preset, the result is three steps into the
 // other setup's tail.
-func (a *Result) Under(setup engine.Setup) *Result {
-	if setup == a.At.Setup {
-		return a
+func (r *Result) Under(setup engine.Setup) *Result {
+	if setup == r.At.Setup {
+		return r
 	}
-	at := a.WithoutTail()
-	if entered := a.At.Step + a.At.Tail - at.Step; entered > 0 {
+	at := r.WithoutTail()
+	if entered := r.At.Step + r.At.Tail - at.Step; entered > 0 {
 		at = at.InTail(entered)
 	}
-	return a.getOrCreate(at.Under(setup))
+	return r.getOrCreate(at.Under(setup))
 }
 
-// UnderRole is like [Result.Under], with a's versions replaced by the unpatched or the patched ones,
+// UnderRole is like [Result.Under], with r's versions replaced by the unpatched or the patched ones,
 // as role says. It returns nil if the scenario has no such versions, or the model panics with them.
-func (a *Result) UnderRole(role engine.SetupRole) *Result {
-	setup, ok := compare.WithRole(a.At.Setup, role)
+func (r *Result) UnderRole(role engine.SetupRole) *Result {
+	setup, ok := compare.WithRole(r.At.Setup, role)
 	if !ok {
 		return nil
 	}
-	return resultOrZero(func() *Result { return a.Under(setup) })
+	return resultOrZero(func() *Result { return r.Under(setup) })
 }
 
 // WithoutOutlooks returns the same run with a source that declines each search for an outlook. It suits a list of
 // many versions, which cannot wait for so many searches.
-func (a *Result) WithoutOutlooks() *Result {
-	c := &resultCache{source: noOutlooks{a.source, a.resultCache}}
-	return c.getOrCreate(a.At)
+func (r *Result) WithoutOutlooks() *Result {
+	c := &resultCache{source: noOutlooks{r.source, r.resultCache}}
+	return c.getOrCreate(r.At)
 }
 
-// WithoutTail returns a's address without the tail steps that a reader has added to a preset. If the schedule is a
+// WithoutTail returns r's address without the tail steps that a reader has added to a preset. If the schedule is a
 // preset's events followed by the start of that preset's tail, it is cut back to the preset's events. Any other
 // address is returned unchanged.
-func (a *Result) WithoutTail() address.Address {
-	at := a.At
-	preset, own := a.Preset()
-	if preset == "" || a.Extended == nil || own >= len(at.Schedule) {
+func (r *Result) WithoutTail() address.Address {
+	at := r.At
+	preset, own := r.Preset()
+	if preset == "" || r.Extended == nil || own >= len(at.Schedule) {
 		return at
 	}
-	if whole := a.extendPreset(at.Setup, at.Schedule[:own:own]).Schedule; !whole.HasPrefix(at.Schedule) {
+	if whole := r.extendPreset(at.Setup, at.Schedule[:own:own]).Schedule; !whole.HasPrefix(at.Schedule) {
 		return at
 	}
 	return cutAt(at, own)
@@ -193,17 +193,17 @@ func cutAt(at address.Address, last int) address.Address {
 
 // RunEnding returns how the run ends if the system is left alone after it. The result must have an
 // extended run.
-func (a *Result) RunEnding() Ending {
-	if a.Extended.End == Open {
-		a.ensureDecidedSteps()
+func (r *Result) RunEnding() Ending {
+	if r.Extended.End == Open {
+		r.ensureDecidedSteps()
 	}
 	var baseline *ExtendedRun
-	if a.Extended.End == Well || isPatched(a.At.Setup) {
-		baseline = a.baselineRun()
+	if r.Extended.End == Well || isPatched(r.At.Setup) {
+		baseline = r.baselineRun()
 	}
-	e := a.Extended.Ending(baseline)
+	e := r.Extended.Ending(baseline)
 	if baseline == nil && e.Outcome == Well {
-		e.MissesBug = a.Extended.isTailComplete()
+		e.MissesBug = r.Extended.isTailComplete()
 	}
 	if e.IsPending {
 		e.Conclusion = Conclusion{Kind: SearchPending}
@@ -211,15 +211,15 @@ func (a *Result) RunEnding() Ending {
 	return e
 }
 
-// baselineRun returns the extended run to compare a's ending with, or nil if there is none.
+// baselineRun returns the extended run to compare r's ending with, or nil if there is none.
 //
 // That is normally the same run unpatched. The exception is a regression, where the patched run may end badly and the
-// unpatched run does not. If a's version ends well and behaves differently from the unpatched version, it has avoided
+// unpatched run does not. If r's version ends well and behaves differently from the unpatched version, it has avoided
 // that regression, so it is compared with the patched run.
-func (a *Result) baselineRun() *ExtendedRun {
+func (r *Result) baselineRun() *ExtendedRun {
 	settled := func(role engine.SetupRole) *ExtendedRun {
-		other := a.UnderRole(role)
-		if other == nil || other.At.Setup == a.At.Setup {
+		other := r.UnderRole(role)
+		if other == nil || other.At.Setup == r.At.Setup {
 			return nil
 		}
 		if other.Extended.End == Open {
@@ -228,10 +228,10 @@ func (a *Result) baselineRun() *ExtendedRun {
 		return other.Extended
 	}
 	unpatched := settled(engine.SetupUnpatched)
-	if unpatched == nil || a.Extended.End != Well {
+	if unpatched == nil || r.Extended.End != Well {
 		return unpatched
 	}
-	if unpatched.mayEndBadly() || a.Extended.hasSameStates(unpatched) {
+	if unpatched.mayEndBadly() || r.Extended.hasSameStates(unpatched) {
 		return unpatched
 	}
 	if patched := settled(engine.SetupPatched); patched != nil && patched.mayEndBadly() {
@@ -248,19 +248,19 @@ func (f *ExtendedRun) hasSameStates(other *ExtendedRun) bool {
 // MissingPatches returns the components that also need the patch for the run and its tail to pass. The list is
 // minimal: no single component can be left out. It returns nil unless the run or its tail fails, some components have
 // the patch already, and patching the others helps.
-func (a *Result) MissingPatches() (components []string) {
-	unpatched := a.UnderRole(engine.SetupUnpatched)
-	patched := a.UnderRole(engine.SetupPatched)
-	causesFailure := a.Extended != nil && a.Extended.Marks.Failure >= 0
+func (r *Result) MissingPatches() (components []string) {
+	unpatched := r.UnderRole(engine.SetupUnpatched)
+	patched := r.UnderRole(engine.SetupPatched)
+	causesFailure := r.Extended != nil && r.Extended.Marks.Failure >= 0
 	patchHelps := causesFailure && patched != nil && patched.Extended.passes()
 	if !patchHelps || unpatched == nil {
 		return nil
 	}
 	patches := patched.At.Setup.Against(unpatched.At.Setup)
-	missing := slices.DeleteFunc(slices.Clone(patches), func(p engine.Assignment) bool { return a.At.Setup.Is(p.Key, p.Choice) })
+	missing := slices.DeleteFunc(slices.Clone(patches), func(p engine.Assignment) bool { return r.At.Setup.Is(p.Key, p.Choice) })
 	helps := func(more []engine.Assignment) bool {
-		setup, err := a.At.Setup.With(more...)
-		return err == nil && a.Under(setup).Extended.passes()
+		setup, err := r.At.Setup.With(more...)
+		return err == nil && r.Under(setup).Extended.passes()
 	}
 	if len(missing) == 0 || len(missing) == len(patches) || !helps(missing) {
 		return nil
@@ -270,7 +270,7 @@ func (a *Result) MissingPatches() (components []string) {
 			missing = fewer
 		}
 	}
-	for _, sw := range a.At.Scenario.Switches {
+	for _, sw := range r.At.Scenario.Switches {
 		if slices.ContainsFunc(missing, func(p engine.Assignment) bool { return p.Key == sw.Key }) {
 			components = append(components, sw.Component)
 		}
@@ -281,9 +281,9 @@ func (a *Result) MissingPatches() (components []string) {
 // ViolationStep returns the step at which the run violates the property that it is about. If the run's main
 // violation is of another property, it returns the step of the failure instead, because that other property
 // may only describe a cause. ok is then false unless the failure occurs within the run's own events.
-func (a *Result) ViolationStep(property string) (step int, ok bool) {
-	v, ok := a.Run().MainViolation()
-	f := a.Extended
+func (r *Result) ViolationStep(property string) (step int, ok bool) {
+	v, ok := r.Run().MainViolation()
+	f := r.Extended
 	if !ok || v.Property == property || f == nil {
 		return v.Step, ok
 	}
@@ -291,4 +291,4 @@ func (a *Result) ViolationStep(property string) (step int, ok bool) {
 }
 
 // Searched returns the result of an earlier search of a setup, as far as the run's source knows one.
-func (a *Result) Searched(setup engine.Setup) (explore.Result, bool) { return a.source.Searched(setup) }
+func (r *Result) Searched(setup engine.Setup) (explore.Result, bool) { return r.source.Searched(setup) }

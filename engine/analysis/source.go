@@ -148,9 +148,9 @@ type noOutlooks struct {
 	owner *resultCache // becomes pending if Source declines another search
 }
 
-func (s noOutlooks) Decide(f *ExtendedRun) *ExtendedRun {
-	f = s.Source.Decide(f)
-	s.owner.isPending = s.owner.isPending || f.IsPending
+func (o noOutlooks) Decide(f *ExtendedRun) *ExtendedRun {
+	f = o.Source.Decide(f)
+	o.owner.isPending = o.owner.isPending || f.IsPending
 	return f
 }
 

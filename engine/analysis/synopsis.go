@@ -27,10 +27,10 @@ type summary struct {
 // Summarize returns the summary of the failure that a step causes, or else of the latest failure before that step. If
 // the run has not failed by then, the summary says how it avoids the unpatched failure. The result must have an
 // extended run.
-func (a *Result) Summarize(step int) summary {
-	f := a.Extended
+func (r *Result) Summarize(step int) summary {
+	f := r.Extended
 	if f.steps[step].failure < 0 {
-		return a.summarizeGoodEnd()
+		return r.summarizeGoodEnd()
 	}
 	if !f.causesFailure(step) {
 		step = f.worstFailureStep(f.steps[step].failure, step)
@@ -45,10 +45,10 @@ func (a *Result) Summarize(step int) summary {
 	s.Why = cmp.Or(s.Why, callDeclared(property.Cause, at))
 	s.Impact = cmp.Or(s.Impact, callDeclared(property.Effect, at))
 	s.Patch = cmp.Or(s.Patch, callDeclared(property.Patch, at))
-	if unpatched := a.UnderRole(engine.SetupUnpatched); unpatched != nil {
+	if unpatched := r.UnderRole(engine.SetupUnpatched); unpatched != nil {
 		s.FailsUnpatched = f.sharesFailure(s.Property, unpatched.Extended)
 	}
-	if patched := a.UnderRole(engine.SetupPatched); patched == a {
+	if patched := r.UnderRole(engine.SetupPatched); patched == r {
 		s.FailsPatched = true
 		s.Limit = f.knownLimitPreset(at)
 	} else if patched != nil {
@@ -57,10 +57,10 @@ func (a *Result) Summarize(step int) summary {
 		s.FailsPatched = e.Conclusion.Kind == RunFails && f.sharesFailure(s.Property, patched.Extended)
 	}
 	if !s.IsOtherProblem {
-		report := a.reportPresetRun()
+		report := r.reportPresetRun()
 		s.IsReported = report != nil && report.violates(s.Property)
 		if report == nil || report.hasFailureLike(s.Property) { // the report's texts apply only to the same kind of failure
-			a.fillFromReport(&s, property)
+			r.fillFromReport(&s, property)
 		}
 	}
 	return s
@@ -68,25 +68,25 @@ func (a *Result) Summarize(step int) summary {
 
 // fillFromReport fills the empty texts of s from the scenario's general description of its bug. It skips a text for
 // which the property declares a function: if that function returned "", the text does not apply to this run.
-func (a *Result) fillFromReport(s *summary, property engine.RuleEnding) {
+func (r *Result) fillFromReport(s *summary, property engine.RuleEnding) {
 	if property.Patch == nil {
-		s.Patch = cmp.Or(s.Patch, patchNote(a.At.Scenario))
+		s.Patch = cmp.Or(s.Patch, patchNote(r.At.Scenario))
 	}
-	if !a.blamesUnpatchedCode(*s) {
+	if !r.blamesUnpatchedCode(*s) {
 		return
 	}
 	if property.Cause == nil {
-		s.Why = cmp.Or(s.Why, a.At.Scenario.Mechanic)
+		s.Why = cmp.Or(s.Why, r.At.Scenario.Mechanic)
 	}
 	if property.Effect == nil {
-		s.Impact = cmp.Or(s.Impact, a.At.Scenario.Impact)
+		s.Impact = cmp.Or(s.Impact, r.At.Scenario.Impact)
 	}
 }
 
 // blamesUnpatchedCode reports whether only the unpatched code can have caused the failure. A faulty fix may violate
 // the same property for another reason: it applies an entry twice, where the bug skips the entry.
-func (a *Result) blamesUnpatchedCode(s summary) bool {
-	own := a.At.Setup
+func (r *Result) blamesUnpatchedCode(s summary) bool {
+	own := r.At.Setup
 	unpatched, hasVersions := compare.WithRole(own, engine.SetupUnpatched)
 	if !hasVersions || own == unpatched {
 		return true
@@ -100,17 +100,17 @@ func (a *Result) blamesUnpatchedCode(s summary) bool {
 	return s.FailsUnpatched && !s.FailsPatched
 }
 
-func (a *Result) summarizeGoodEnd() summary {
-	f := a.Extended
+func (r *Result) summarizeGoodEnd() summary {
+	f := r.Extended
 	at := f.momentAt(f.Trace.Len(), -1)
-	if other := a.baselineRun(); other != nil {
+	if other := r.baselineRun(); other != nil {
 		at.Rule = other.mainViolatedProperty()
 	}
 	s := summary{Synopsis: callDeclared(f.declared.Synopsis, at), Property: at.Rule, Step: -1}
 	if s.Patch == "" && f.declared.Acts != nil && f.Marks.Acts >= 0 {
 		s.Patch = f.ActsLine() + "."
 	}
-	s.Patch = cmp.Or(s.Patch, patchNote(a.At.Scenario))
+	s.Patch = cmp.Or(s.Patch, patchNote(r.At.Scenario))
 	return s
 }
 

@@ -77,12 +77,12 @@ func (t *tally) merge(other *tally) {
 	}
 }
 
-// keepIfShort adds e to r.examples if it is among the keptExamples shortest runs so far.
-func (r *propertyTally) keepIfShort(e example) {
-	at, _ := slices.BinarySearchFunc(r.examples, e, func(a, b example) int {
+// keepIfShort adds e to t.examples if it is among the keptExamples shortest runs so far.
+func (t *propertyTally) keepIfShort(e example) {
+	at, _ := slices.BinarySearchFunc(t.examples, e, func(a, b example) int {
 		return cmp.Or(cmp.Compare(a.steps, b.steps), cmp.Compare(a.run, b.run))
 	})
 	if at < keptExamples {
-		r.examples = slices.Insert(r.examples[:min(len(r.examples), keptExamples-1)], at, e)
+		t.examples = slices.Insert(t.examples[:min(len(t.examples), keptExamples-1)], at, e)
 	}
 }

@@ -83,12 +83,12 @@ func marshalByLines(value any) string {
 type jsonText struct{ strings.Builder }
 
 // writeText writes a JSON string. Most need no escape, and package json would take ten times as long for them.
-func (e *jsonText) writeText(text string) {
+func (t *jsonText) writeText(text string) {
 	if strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' || r == '"' || r == '\\' }) {
-		e.WriteString(marshal(text))
+		t.WriteString(marshal(text))
 		return
 	}
-	e.WriteByte('"')
-	e.WriteString(text)
-	e.WriteByte('"')
+	t.WriteByte('"')
+	t.WriteString(text)
+	t.WriteByte('"')
 }

@@ -95,10 +95,10 @@ type importedRun struct {
 
 // addEvent counts an event, and keeps it with its place, such as "line 3, step 1". A text may have
 // millions, so it keeps only as many as an address can have.
-func (c *importedRun) addEvent(name string, told, missed bool, place string, at ...any) {
-	c.eventCount++
-	if c.eventCount <= address.MaxEvents {
-		c.events = append(c.events, importedEvent{locatedValue{name, fmt.Sprintf(place, at...)}, told, missed})
+func (r *importedRun) addEvent(name string, told, missed bool, place string, at ...any) {
+	r.eventCount++
+	if r.eventCount <= address.MaxEvents {
+		r.events = append(r.events, importedEvent{locatedValue{name, fmt.Sprintf(place, at...)}, told, missed})
 	}
 }
 
@@ -115,41 +115,41 @@ type importedEvent struct {
 	missed     bool // the text says that it did not
 }
 
-func (f locatedValue) errorf(format string, args ...any) error {
-	return fmt.Errorf("%s: %s", f.place, fmt.Sprintf(format, args...))
+func (v locatedValue) errorf(format string, args ...any) error {
+	return fmt.Errorf("%s: %s", v.place, fmt.Sprintf(format, args...))
 }
 
 // resolveRun looks up the scenario, the setups and the events. If the text names its scenario, it
 // also compares a replay with what the text says.
-func (c importedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f Found, err error) {
+func (r importedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f Found, err error) {
 	s := in
-	if c.scenario.value != "" {
+	if r.scenario.value != "" {
 		f.Whole = true
-		s = engine.Find(all, strings.ToLower(c.scenario.value))
+		s = engine.Find(all, strings.ToLower(r.scenario.value))
 		if s == nil {
-			return f, c.scenario.errorf("there is no report %s", engine.Quote(c.scenario.value))
+			return f, r.scenario.errorf("there is no report %s", engine.Quote(r.scenario.value))
 		}
 	}
 	if s == nil {
 		return f, errors.New("this does not name its report: choose one")
 	}
-	f.Otherwise.Revision, err = c.parseRevision()
+	f.Otherwise.Revision, err = r.parseRevision()
 	if err != nil {
 		return f, err
 	}
 	a := address.Of(s, s.Default(), nil)
-	if a.Setup, err = s.Setup(c.setup.value); err != nil {
-		return f, c.setup.errorf("%v", err)
+	if a.Setup, err = s.Setup(r.setup.value); err != nil {
+		return f, r.setup.errorf("%v", err)
 	}
-	if c.second.value != "" {
-		if a.Second, err = s.Setup(c.second.value); err != nil {
-			return f, c.second.errorf("%v", err)
+	if r.second.value != "" {
+		if a.Second, err = s.Setup(r.second.value); err != nil {
+			return f, r.second.errorf("%v", err)
 		}
 	}
-	if c.eventCount > address.MaxEvents {
-		return f, fmt.Errorf("the run has %d events, and the limit is %d: leave some out", c.eventCount, address.MaxEvents)
+	if r.eventCount > address.MaxEvents {
+		return f, fmt.Errorf("the run has %d events, and the limit is %d: leave some out", r.eventCount, address.MaxEvents)
 	}
-	for i, e := range c.events {
+	for i, e := range r.events {
 		known, unknown := s.Schedule(e.value)
 		if unknown != nil || len(known) != 1 {
 			if f.Otherwise.Revision == 0 || f.Otherwise.Revision == s.Revision {
@@ -167,36 +167,36 @@ func (c importedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f 
 	}
 	f.At = a
 	if f.Whole { // otherwise the run is replayed in the default setup, where other events may happen
-		c.rewindToFirstMismatch(&f)
+		r.rewindToFirstMismatch(&f)
 	}
 	return f, nil
 }
 
 // parseRevision returns the revision that the text was made with, or 0 if it does not say.
-func (c importedRun) parseRevision() (revision int, err error) {
-	if c.revision.value == "" {
+func (r importedRun) parseRevision() (revision int, err error) {
+	if r.revision.value == "" {
 		return 0, nil
 	}
-	if _, err := fmt.Sscanf(c.revision.value, "%d", &revision); err != nil || revision < 1 || fmt.Sprint(revision) != c.revision.value {
-		return 0, c.revision.errorf("it is a number from 1 on, not %s", engine.Quote(c.revision.value))
+	if _, err := fmt.Sscanf(r.revision.value, "%d", &revision); err != nil || revision < 1 || fmt.Sprint(revision) != r.revision.value {
+		return 0, r.revision.errorf("it is a number from 1 on, not %s", engine.Quote(r.revision.value))
 	}
 	return revision, nil
 }
 
 // rewindToFirstMismatch finds the first step that is not as the text says, notes it in f, and moves
 // f to the step before it.
-func (c importedRun) rewindToFirstMismatch(f *Found) {
+func (r importedRun) rewindToFirstMismatch(f *Found) {
 	trace := engine.Replay(f.At.Setup.Machine(), f.At.Schedule)
 	for n := 0; n <= trace.Len(); n++ {
 		what := ""
 		// The link of a comparison has a digest of both runs. Other digests are of the first run.
 		matches := func(a address.Address) bool {
-			return a.At(n).Made(f.Otherwise.Revision, c.digests[n]).Meant(trace.View(n))
+			return a.At(n).Made(f.Otherwise.Revision, r.digests[n]).Meant(trace.View(n))
 		}
 		switch {
-		case n > 0 && c.events[n-1].hasOutcome && c.events[n-1].missed && trace.Steps[n].Happened():
+		case n > 0 && r.events[n-1].hasOutcome && r.events[n-1].missed && trace.Steps[n].Happened():
 			what = "happens"
-		case n > 0 && c.events[n-1].hasOutcome && !c.events[n-1].missed && !trace.Steps[n].Happened():
+		case n > 0 && r.events[n-1].hasOutcome && !r.events[n-1].missed && !trace.Steps[n].Happened():
 			what = "missed"
 		case !matches(f.At.Alone(false)) && !matches(f.At):
 			what = map[bool]string{true: "start", false: "state"}[n == 0]

@@ -115,13 +115,13 @@ func readJSON(text string) (importedRun, error) {
 }
 
 // addStateDigests adds the digest of each state of an ITF trace to c.
-func (w savedJSON) addStateDigests(c *importedRun) error {
-	if len(w.States) != c.eventCount+1 {
-		return fmt.Errorf("the trace has %d states, but its %d events need %d", len(w.States), c.eventCount, c.eventCount+1)
+func (s savedJSON) addStateDigests(c *importedRun) error {
+	if len(s.States) != c.eventCount+1 {
+		return fmt.Errorf("the trace has %d states, but its %d events need %d", len(s.States), c.eventCount, c.eventCount+1)
 	}
-	for n, state := range w.States {
+	for n, state := range s.States {
 		var v engine.View
-		for _, name := range w.Vars {
+		for _, name := range s.Vars {
 			var f itfFunction
 			if err := json.Unmarshal(state[name], &f); err != nil || f.Pairs == nil {
 				return fmt.Errorf(`state %d, %s: it must be a function from cells to values, as in {"#map": [["applied", "3"]]}`, n, engine.Quote(name))

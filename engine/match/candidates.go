@@ -43,22 +43,22 @@ func (s *search) collectBestSchedules() *bestSchedules {
 }
 
 // hasOneSchedule reports whether there is exactly one cheapest schedule.
-func (c *bestSchedules) hasOneSchedule() bool {
+func (s *bestSchedules) hasOneSchedule() bool {
 	n := int32(0)
-	for len(c.next[n]) == 1 && !c.endsSchedule[n] {
-		n = c.next[n][0]
+	for len(s.next[n]) == 1 && !s.endsSchedule[n] {
+		n = s.next[n][0]
 	}
-	return len(c.next[n]) == 0
+	return len(s.next[n]) == 0
 }
 
 // judgeProperties returns for each invariant whether none, some or all of the schedules violate it. path is the
 // schedule that is shown.
-func (c *bestSchedules) judgeProperties(path []int32) []Judged {
-	machine := c.states.machine
+func (s *bestSchedules) judgeProperties(path []int32) []Judged {
+	machine := s.states.machine
 	violated := map[int32][]bool{} // by state
-	for n, on := range c.isOnSchedule {
-		if state := c.visits[n].state; on && violated[state] == nil {
-			verdicts := machine.Check(c.states.states[state])
+	for n, on := range s.isOnSchedule {
+		if state := s.visits[n].state; on && violated[state] == nil {
+			verdicts := machine.Check(s.states.states[state])
 			violated[state] = make([]bool, len(verdicts))
 			for i, v := range verdicts {
 				violated[state][i] = v.Outcome == engine.Broken
@@ -70,23 +70,23 @@ func (c *bestSchedules) judgeProperties(path []int32) []Judged {
 		if v.Kind != engine.KindAlways {
 			continue
 		}
-		violates := func(n int32) bool { return violated[c.visits[n].state][i] }
+		violates := func(n int32) bool { return violated[s.visits[n].state][i] }
 		j := Judged{Name: v.Property, Title: v.Title}
-		with := c.pathThrough(violates)
-		without := c.pathAvoiding(violates)
+		with := s.pathThrough(violates)
+		without := s.pathAvoiding(violates)
 		switch {
 		case with == nil:
 			j.Violated = None
 		case without == nil:
 			j.Violated = All
 		default:
-			shown := c.scheduleOfPath(path)
+			shown := s.scheduleOfPath(path)
 			j.Violated = Some
 			if slices.ContainsFunc(path, violates) {
-				j.Other = c.scheduleOfPath(without)
+				j.Other = s.scheduleOfPath(without)
 				j.Tell = findDistinguishingLine(machine, j.Name, shown, j.Other)
 			} else {
-				j.Other = c.scheduleOfPath(with)
+				j.Other = s.scheduleOfPath(with)
 				j.Tell = findDistinguishingLine(machine, j.Name, j.Other, shown)
 			}
 		}
@@ -97,46 +97,46 @@ func (c *bestSchedules) judgeProperties(path []int32) []Judged {
 
 // pathAvoiding returns a shortest path to an end through no place for which violates is true, or nil
 // if there is none.
-func (c *bestSchedules) pathAvoiding(violates func(int32) bool) []int32 {
+func (s *bestSchedules) pathAvoiding(violates func(int32) bool) []int32 {
 	if violates(0) {
 		return nil
 	}
-	return c.shortestPath(0, func(n int32) bool { return !violates(n) }, c.isEnd)
+	return s.shortestPath(0, func(n int32) bool { return !violates(n) }, s.isEnd)
 }
 
 // pathThrough returns a short path to an end through a place for which violates is true, or nil if
 // there is none.
-func (c *bestSchedules) pathThrough(violates func(int32) bool) []int32 {
+func (s *bestSchedules) pathThrough(violates func(int32) bool) []int32 {
 	all := func(int32) bool { return true }
-	first := c.shortestPath(0, all, violates)
+	first := s.shortestPath(0, all, violates)
 	if first == nil {
 		return nil
 	}
-	rest := c.shortestPath(first[len(first)-1], all, c.isEnd)
+	rest := s.shortestPath(first[len(first)-1], all, s.isEnd)
 	return append(first, rest[1:]...)
 }
 
 // endStates returns the states in which the schedules end, those of the shortest first.
-func (c *bestSchedules) endStates() []scheduleEnd {
+func (s *bestSchedules) endStates() []scheduleEnd {
 	var all []scheduleEnd
 	seen := map[int32]bool{}
-	c.visitBreadthFirst(0, func(int32) bool { return true }, func(n int32, path func() []int32) bool {
-		if state := c.visits[n].state; c.isEnd(n) && !seen[state] {
+	s.visitBreadthFirst(0, func(int32) bool { return true }, func(n int32, path func() []int32) bool {
+		if state := s.visits[n].state; s.isEnd(n) && !seen[state] {
 			seen[state] = true
-			all = append(all, c.endOfPath(path()))
+			all = append(all, s.endOfPath(path()))
 		}
 		return true
 	})
 	return all
 }
 
-func (c *bestSchedules) isEnd(n int32) bool { return c.endsSchedule[n] }
+func (s *bestSchedules) isEnd(n int32) bool { return s.endsSchedule[n] }
 
 // shortestPath returns a shortest path from a place to a wanted one, through places that may be
 // passed. It returns nil if there is none.
-func (c *bestSchedules) shortestPath(from int32, may, wanted func(int32) bool) []int32 {
+func (s *bestSchedules) shortestPath(from int32, may, wanted func(int32) bool) []int32 {
 	var found []int32
-	c.visitBreadthFirst(from, may, func(n int32, path func() []int32) bool {
+	s.visitBreadthFirst(from, may, func(n int32, path func() []int32) bool {
 		if wanted(n) {
 			found = path()
 		}
@@ -147,7 +147,7 @@ func (c *bestSchedules) shortestPath(from int32, may, wanted func(int32) bool) [
 
 // visitBreadthFirst calls goOn for each place that can be reached from a given one, the nearest first, until
 // goOn returns false. It enters only places for which may is true. path returns the path to the place n.
-func (c *bestSchedules) visitBreadthFirst(from int32, may func(int32) bool, goOn func(n int32, path func() []int32) bool) {
+func (s *bestSchedules) visitBreadthFirst(from int32, may func(int32) bool, goOn func(n int32, path func() []int32) bool) {
 	parent := map[int32]int32{from: -1}
 	queue := []int32{from}
 	for i := 0; i < len(queue); i++ {
@@ -161,7 +161,7 @@ func (c *bestSchedules) visitBreadthFirst(from int32, may func(int32) bool, goOn
 		}) {
 			return
 		}
-		for _, to := range c.next[queue[i]] {
+		for _, to := range s.next[queue[i]] {
 			if _, seen := parent[to]; !seen && may(to) {
 				parent[to] = queue[i]
 				queue = append(queue, to)

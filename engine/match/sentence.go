@@ -89,15 +89,15 @@ func (f Found) Sentence(of int) string {
 }
 
 // Sentence says where the log has a line, and how often.
-func (l Placed) Sentence() string {
-	if l.Entry == nil {
-		return fmt.Sprintf("missing in the log of %s: %s", cmp.Or(l.title, l.Component), l.Words)
+func (p Placed) Sentence() string {
+	if p.Entry == nil {
+		return fmt.Sprintf("missing in the log of %s: %s", cmp.Or(p.title, p.Component), p.Words)
 	}
 	times := ""
-	if l.Times > 1 {
-		times = fmt.Sprintf(" (%d times)", l.Times)
+	if p.Times > 1 {
+		times = fmt.Sprintf(" (%d times)", p.Times)
 	}
-	return fmt.Sprintf("%s%s %s", formatLocation(cmp.Or(l.title, l.Component), *l.Entry), times, l.Entry.Text)
+	return fmt.Sprintf("%s%s %s", formatLocation(cmp.Or(p.title, p.Component), *p.Entry), times, p.Entry.Text)
 }
 
 // Sentence says what of the log is left out.

@@ -23,14 +23,14 @@ type edgeClass struct{ name, lane string }
 
 // buildEvents gives each edge its class, and makes the events of all classes. It fails if there are
 // too many.
-func (a *graphSet) buildEvents() error {
-	short := a.countLabels() > maxEventsWithArguments
-	several := a.namesWithSeveralTargets(short)
+func (g *graphSet) buildEvents() error {
+	short := g.countLabels() > maxEventsWithArguments
+	several := g.namesWithSeveralTargets(short)
 	numbers := map[edgeClass]uint32{}
 	var classes []edgeClass
-	for i := range a.versions {
-		v := &a.versions[i]
-		owner := a.newEdgeOwnerFinder(v)
+	for i := range g.versions {
+		v := &g.versions[i]
+		owner := g.newEdgeOwnerFinder(v)
 		names := make([]string, len(v.Graph.Labels))
 		for n, label := range v.Graph.Labels {
 			names[n] = edgeName(label, short)
@@ -49,30 +49,30 @@ func (a *graphSet) buildEvents() error {
 			return n
 		})
 	}
-	a.addStartEvents()
+	g.addStartEvents()
 	for n, c := range classes {
 		most := 0
-		for i := range a.versions {
-			most = max(most, a.versions[i].maxEventsOfClass[uint32(n)])
+		for i := range g.versions {
+			most = max(most, g.versions[i].maxEventsOfClass[uint32(n)])
 		}
 		for i := range most {
-			a.events = append(a.events, a.newEvent(uint32(n), c, i))
+			g.events = append(g.events, g.newEvent(uint32(n), c, i))
 		}
 	}
-	a.makeNamesUnique()
-	if len(a.events) > maxGraphEvents {
-		return fmt.Errorf("this state graph has %d different events, and at most %d can be shown: make the constants of the model smaller, and run TLC again", len(a.events), maxGraphEvents)
+	g.makeNamesUnique()
+	if len(g.events) > maxGraphEvents {
+		return fmt.Errorf("this state graph has %d different events, and at most %d can be shown: make the constants of the model smaller, and run TLC again", len(g.events), maxGraphEvents)
 	}
 	return nil
 }
 
 // makeNamesUnique numbers the events that would have the same long name, such as two outcomes of
 // one action that belong to different processes.
-func (a *graphSet) makeNamesUnique() {
+func (g *graphSet) makeNamesUnique() {
 	taken := map[string]bool{}
 	clashes := map[string]int{}
-	for i := range a.events {
-		h := &a.events[i]
+	for i := range g.events {
+		h := &g.events[i]
 		longName := func() string { return h.actionName() + ":" + h.argumentText() }
 		name := h.name
 		first := longName()
@@ -85,9 +85,9 @@ func (a *graphSet) makeNamesUnique() {
 }
 
 // countLabels returns the number of distinct edge labels in all versions.
-func (a *graphSet) countLabels() int {
+func (g *graphSet) countLabels() int {
 	all := map[string]bool{}
-	for _, v := range a.versions {
+	for _, v := range g.versions {
 		for _, l := range v.Graph.Labels {
 			all[l] = true
 		}
@@ -104,9 +104,9 @@ func edgeName(label string, short bool) string {
 }
 
 // namesWithSeveralTargets finds the names that lead from one state to several ones.
-func (a *graphSet) namesWithSeveralTargets(short bool) map[string]bool {
+func (g *graphSet) namesWithSeveralTargets(short bool) map[string]bool {
 	all := map[string]bool{}
-	for _, v := range a.versions {
+	for _, v := range g.versions {
 		for name := range v.Graph.Several(func(label string) string { return edgeName(label, short) }) {
 			all[name] = true
 		}
@@ -116,7 +116,7 @@ func (a *graphSet) namesWithSeveralTargets(short bool) map[string]bool {
 
 // newEdgeOwnerFinder returns a function that finds the only process whose values an edge changes.
 // That function returns "" if there is none, or several.
-func (a *graphSet) newEdgeOwnerFinder(v *version) func(from, to int) string {
+func (g *graphSet) newEdgeOwnerFinder(v *version) func(from, to int) string {
 	seed := maphash.MakeSeed()
 	type known struct {
 		variable int
@@ -126,7 +126,7 @@ func (a *graphSet) newEdgeOwnerFinder(v *version) func(from, to int) string {
 	parts := func(variable int, id uint32) []uint64 {
 		k := known{variable, id}
 		if sums[k] == nil {
-			for _, part := range a.lanes.SplitByProcess(trace.ParseOrOpaque(v.Graph.Text(variable, id))) {
+			for _, part := range g.lanes.SplitByProcess(trace.ParseOrOpaque(v.Graph.Text(variable, id))) {
 				sums[k] = append(sums[k], maphash.String(seed, part.String()))
 			}
 		}
@@ -135,7 +135,7 @@ func (a *graphSet) newEdgeOwnerFinder(v *version) func(from, to int) string {
 	return func(from, to int) string {
 		owner := -1
 		for i, at := range v.variablePositions {
-			if at < 0 || !a.lanes.IsPerProcess[a.sample.States[0].Vars[i].Name] {
+			if at < 0 || !g.lanes.IsPerProcess[g.sample.States[0].Vars[i].Name] {
 				continue
 			}
 			x, y := v.Graph.ID(from, at), v.Graph.ID(to, at)
@@ -155,12 +155,12 @@ func (a *graphSet) newEdgeOwnerFinder(v *version) func(from, to int) string {
 		if owner < 0 {
 			return ""
 		}
-		return a.lanes.Names[owner]
+		return g.lanes.Names[owner]
 	}
 }
 
 // newEvent returns the event for the nth edge of a class.
-func (a *graphSet) newEvent(number uint32, c edgeClass, n int) graphEvent {
+func (g *graphSet) newEvent(number uint32, c edgeClass, n int) graphEvent {
 	name := cmp.Or(c.name, "unnamed action")
 	h := graphEvent{class: number, n: n, action: trace.ParseActionCall(name), name: name, lane: c.lane}
 	if c.lane != "" && !slices.Contains(h.action.Args, c.lane) {
@@ -170,7 +170,7 @@ func (a *graphSet) newEvent(number uint32, c edgeClass, n int) graphEvent {
 		h.name += fmt.Sprintf(" (%d)", n+1)
 	}
 	for _, arg := range h.action.Args {
-		if h.lane == "" && a.lanes.Has(arg) {
+		if h.lane == "" && g.lanes.Has(arg) {
 			h.lane = arg
 		}
 	}
@@ -182,16 +182,16 @@ func (a *graphSet) newEvent(number uint32, c edgeClass, n int) graphEvent {
 
 // actionName returns the name of the action without its arguments, or "start" for an event that
 // chooses a first state.
-func (h *graphEvent) actionName() string {
-	if h.first != "" {
+func (e *graphEvent) actionName() string {
+	if e.first != "" {
 		return "start"
 	}
-	return h.action.Name
+	return e.action.Name
 }
 
 // argumentText returns the text that tells this event from the others of its action.
-func (h *graphEvent) argumentText() string {
-	if text := strings.TrimSpace(strings.TrimPrefix(h.name, h.action.Name)); text != "" {
+func (e *graphEvent) argumentText() string {
+	if text := strings.TrimSpace(strings.TrimPrefix(e.name, e.action.Name)); text != "" {
 		return text
 	}
 	return "1"

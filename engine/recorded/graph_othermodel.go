@@ -66,14 +66,14 @@ func (v *version) contradictsActions(t *read.Run) bool {
 
 // findOtherModel returns a version of another model, if a trace can be followed only in such versions. Otherwise it
 // returns nil. A trace that can be followed in no version is left to [graphSet.locateTrace], which refuses it.
-func (a *graphSet) findOtherModel(t *read.Run) *version {
+func (g *graphSet) findOtherModel(t *read.Run) *version {
 	var other *version
-	for i := range a.versions {
-		v := &a.versions[i]
-		if other == nil && i == len(a.versions)-1 && v.sharesVariable(t) {
+	for i := range g.versions {
+		v := &g.versions[i]
+		if other == nil && i == len(g.versions)-1 && v.sharesVariable(t) {
 			return nil // which saves following the trace in the usual case
 		}
-		if _, err := a.followTrace(v, t); err != nil {
+		if _, err := g.followTrace(v, t); err != nil {
 			continue
 		}
 		if !v.isOfOtherModel(t) {

@@ -11,13 +11,13 @@ import (
 )
 
 // addStartEvents makes the events that choose a first state, where there are several.
-func (a *graphSet) addStartEvents() {
-	if !a.choosesFirstState {
+func (g *graphSet) addStartEvents() {
+	if !g.choosesFirstState {
 		return
 	}
 	known := map[string]bool{}
-	for i := range a.versions {
-		v := &a.versions[i]
+	for i := range g.versions {
+		v := &g.versions[i]
 		v.firstStates = map[string]int{}
 		v.firstStateTitles = map[string]string{}
 		special := v.varsDifferingAtStart()
@@ -36,7 +36,7 @@ func (a *graphSet) addStartEvents() {
 			}
 			if !known[what] {
 				known[what] = true
-				a.events = append(a.events, graphEvent{name: v.firstStateTitles[what], first: what, lane: infer.NoProcess})
+				g.events = append(g.events, graphEvent{name: v.firstStateTitles[what], first: what, lane: infer.NoProcess})
 			}
 		}
 	}

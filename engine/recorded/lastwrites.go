@@ -9,19 +9,19 @@ import (
 
 // timeline labels the steps that last wrote the variables which the violated property reads. It looks for these
 // writes before the violating step, because that step is named after the failure.
-func (r *traceMachine) timeline() engine.Timeline[position] {
-	failure := failureName(r.trace)
-	if len(r.propertyVariables) == 0 && failure == "" {
+func (m *traceMachine) timeline() engine.Timeline[position] {
+	failure := failureName(m.trace)
+	if len(m.propertyVariables) == 0 && failure == "" {
 		return engine.Timeline[position]{}
 	}
 	written := map[int32][]string{} // by the state before the step
-	for _, name := range r.propertyVariables {
-		if step := lastWrite(r.trace, name); step > 0 && !r.hidden[name] {
+	for _, name := range m.propertyVariables {
+		if step := lastWrite(m.trace, name); step > 0 && !m.hidden[name] {
 			written[int32(step-1)] = append(written[int32(step-1)], name)
 		}
 	}
 	return engine.Timeline[position]{KeyEvent: func(t engine.Transition[position]) engine.KeyEvent {
-		if failure != "" && int(t.Before.At) == r.trace.StepCount()-1 {
+		if failure != "" && int(t.Before.At) == m.trace.StepCount()-1 {
 			return engine.KeyEvent{Name: failure, NamesFailure: true}
 		}
 		if names := written[t.Before.At]; names != nil {

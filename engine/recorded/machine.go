@@ -95,9 +95,9 @@ func numberEvents(t *read.Run, limit int) *traceEvents {
 }
 
 // schedule returns the recorded run as events of a machine.
-func (s *traceEvents) schedule(m engine.Machine) engine.Schedule {
+func (e *traceEvents) schedule(m engine.Machine) engine.Schedule {
 	var all engine.Schedule
-	for _, n := range s.next {
+	for _, n := range e.next {
 		if n >= 0 {
 			all = append(all, m.Events()[n].Event)
 		}
@@ -120,84 +120,84 @@ type traceMachine struct {
 }
 
 // compile returns the engine's machine for the trace in this setup.
-func (r *traceMachine) compile() engine.Machine {
-	t := r.trace
-	c := r.layout
+func (m *traceMachine) compile() engine.Machine {
+	t := m.trace
+	c := m.layout
 	initial := sync.OnceValue(func() []engine.Transit { return c.MessagesInFlight(c.Trace.States[0].Vars) })
 	return engine.Compile(engine.Model[position]{
-		Actions:    r.actionsOfEvents(),
+		Actions:    m.actionsOfEvents(),
 		Properties: violatedProperties(t),
-		View:       r.view,
-		Changed:    r.changedViews,
-		Scene:      r.drawScene,
-		Timeline:   r.timeline(),
+		View:       m.view,
+		Changed:    m.changedViews,
+		Scene:      m.drawScene,
+		Timeline:   m.timeline(),
 		InFlight:   func(*position) []engine.Transit { return initial() },
 		Names:      engine.Names{"finding": {strings.TrimSuffix(t.Sentence(), "."), t.Sentence()}},
 	})
 }
 
-func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
-	at := make([]string, len(r.actions))
-	for i, n := range r.next {
+func (m *traceMachine) actionsOfEvents() []engine.Action[position] {
+	at := make([]string, len(m.actions))
+	for i, n := range m.next {
 		if n >= 0 && at[n] == "" {
-			at[n], _ = r.interpretStep(i)
+			at[n], _ = m.interpretStep(i)
 		}
 	}
-	all := make([]engine.Action[position], len(r.actions))
-	hasOwnNames := infer.HasOwnStepNames(&r.trace.Trace)
-	for n := range r.actions {
+	all := make([]engine.Action[position], len(m.actions))
+	hasOwnNames := infer.HasOwnStepNames(&m.trace.Trace)
+	for n := range m.actions {
 		all[n] = engine.Action[position]{
 			Name:      "step",
 			Key:       "s",
 			Group:     engine.GroupLog,
 			Fair:      true,
 			Label:     "{0}",
-			Component: r.layout.ProcessKey(at[n]),
-			Each:      [][]engine.Arg{{{Name: r.names[n], Short: fmt.Sprint(n + 1)}}},
-			Source:    r.sources[n],
+			Component: m.layout.ProcessKey(at[n]),
+			Each:      [][]engine.Arg{{{Name: m.names[n], Short: fmt.Sprint(n + 1)}}},
+			Source:    m.sources[n],
 			Unless: func(s *position, _ engine.At) engine.Reason {
-				if r.next[s.At] == n {
+				if m.next[s.At] == n {
 					return engine.Reason{}
 				}
 				return engine.Because("The file has one order of events.")
 			},
-			Do:   r.applyEvent,
-			Says: func(p *position, _ engine.At) engine.Words { return r.describeStep(int(p.At), hasOwnNames) },
+			Do:   m.applyEvent,
+			Says: func(p *position, _ engine.At) engine.Words { return m.describeStep(int(p.At), hasOwnNames) },
 		}
 	}
 	return all
 }
 
-func (r *traceMachine) applyEvent(s *position, _ engine.At, record *engine.Recorder) {
+func (m *traceMachine) applyEvent(s *position, _ engine.At, record *engine.Recorder) {
 	from := s.At
-	to, _, _ := r.trace.Successor(int(from))
+	to, _, _ := m.trace.Successor(int(from))
 	s.At = int32(to)
 	if record != nil {
-		actor, transits := r.interpretStep(int(from))
-		r.layout.RecordStep(actor, transits, record)
+		actor, transits := m.interpretStep(int(from))
+		m.layout.RecordStep(actor, transits, record)
 	}
 }
 
 // interpretStep returns who takes the step that leads on from a state, and what happens to messages
 // in it.
-func (r *traceMachine) interpretStep(from int) (actor string, transits []engine.Transit) {
-	t := r.layout.Trace
+func (m *traceMachine) interpretStep(from int) (actor string, transits []engine.Transit) {
+	t := m.layout.Trace
 	to, action, _ := t.Successor(from)
 	if t.NamesProcesses() {
-		return r.layout.ActingProcess(nil, action), r.layout.KnownTransits(r.trace.LoggedTransits(to))
+		return m.layout.ActingProcess(nil, action), m.layout.KnownTransits(m.trace.LoggedTransits(to))
 	}
 	before := func() []trace.Var { return t.VarsAt(from) }
-	return r.layout.InterpretStep(r.namedAction(from).WithActorFirst(), t.ChangesBetween(from, to), before)
+	return m.layout.InterpretStep(m.namedAction(from).WithActorFirst(), t.ChangesBetween(from, to), before)
 }
 
-func (r *traceMachine) stepFacts(from, to int) draw.Step {
-	actor, transits := r.interpretStep(from)
-	return draw.Step{Actor: actor, Transits: transits, IsFailure: r.trace.FailsAt(to)}
+func (m *traceMachine) stepFacts(from, to int) draw.Step {
+	actor, transits := m.interpretStep(from)
+	return draw.Step{Actor: actor, Transits: transits, IsFailure: m.trace.FailsAt(to)}
 }
 
-func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
-	interpret := func(from int) draw.Step { return r.stepFacts(from, int(s.At)) }
-	return r.drawer.Scene(s.inRun(c), interpret, r.source, r.drawsExcerpts)
+func (m *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
+	interpret := func(from int) draw.Step { return m.stepFacts(from, int(s.At)) }
+	return m.drawer.Scene(s.inRun(c), interpret, m.source, m.drawsExcerpts)
 }
 
 // violatedProperties returns the property that the checker found violated. It is violated where the run ends. The result is
@@ -221,10 +221,10 @@ func violatedProperties(t *read.Run) []engine.Property[position] {
 	})}
 }
 
-func (r *traceMachine) view(s *position, _ engine.Tallies) engine.View {
-	return r.drawer.View(r.trace.VarsAt(int(s.At)))
+func (m *traceMachine) view(s *position, _ engine.Tallies) engine.View {
+	return m.drawer.View(m.trace.VarsAt(int(s.At)))
 }
 
-func (r *traceMachine) changedViews(before, after *position) (was, is engine.View) {
-	return r.drawer.ViewsOfStep(int(before.At), int(after.At))
+func (m *traceMachine) changedViews(before, after *position) (was, is engine.View) {
+	return m.drawer.ViewsOfStep(int(before.At), int(after.At))
 }

@@ -17,7 +17,7 @@ type edgeEnds struct{ from, to int }
 
 // findTraceActions returns the action of each step of a trace that has a name. way is the trace, located in v. It
 // returns nil if the graph has labels.
-func (a *graphSet) findTraceActions(v *version, t *read.Run, path []graphStep) map[edgeEnds]trace.Action {
+func (g *graphSet) findTraceActions(v *version, t *read.Run, path []graphStep) map[edgeEnds]trace.Action {
 	if !v.Graph.Unlabelled || !v.sharesVariable(t) {
 		return nil
 	}
@@ -26,7 +26,7 @@ func (a *graphSet) findTraceActions(v *version, t *read.Run, path []graphStep) m
 	for i := range t.StepCount() {
 		next, action, _ := t.Successor(i)
 		edge := edgeEnds{path[i].to, path[i+1].to}
-		if trace.OwnName(action) != "" && !groups[action.Name] && !a.isGuess(v, edge, t.VarsAt(next)) {
+		if trace.OwnName(action) != "" && !groups[action.Name] && !g.isGuess(v, edge, t.VarsAt(next)) {
 			actions[edge] = action
 		}
 	}
@@ -35,20 +35,20 @@ func (a *graphSet) findTraceActions(v *version, t *read.Run, path []graphStep) m
 
 // isGuess reports whether the start of an edge also leads to another state with the given values. That can happen if
 // an ALIAS leaves variables out of the trace.
-func (a *graphSet) isGuess(v *version, edge edgeEnds, values []trace.Var) bool {
-	want := a.withGraphVariables(trace.State{Vars: values})
+func (g *graphSet) isGuess(v *version, edge edgeEnds, values []trace.Var) bool {
+	want := g.withGraphVariables(trace.State{Vars: values})
 	if !slices.ContainsFunc(want.Vars, func(x trace.Var) bool { return x.Value.Kind == value.None }) {
 		return false
 	}
 	return slices.ContainsFunc(v.Graph.Edges(edge.from, nil), func(e stategraph.Edge) bool {
-		return int(e.To) != edge.to && a.stateOf(v, int(e.To)).AgreesWith(want)
+		return int(e.To) != edge.to && g.stateOf(v, int(e.To)).AgreesWith(want)
 	})
 }
 
 // traceActions returns the names that the trace has for edges, unless a variable names the steps.
-func (s *graphMachine) traceActions() map[edgeEnds]trace.Action {
-	if s.source != nil {
+func (m *graphMachine) traceActions() map[edgeEnds]trace.Action {
+	if m.source != nil {
 		return nil
 	}
-	return s.shownVersion.traceActions
+	return m.shownVersion.traceActions
 }

@@ -20,18 +20,18 @@ func isNameless(name string, othersHaveNames bool) bool {
 }
 
 // describeStep returns the words of the step that leads on from a state, and makes up a sentence if it has no name.
-func (r *traceMachine) describeStep(from int, hasOwnNames bool) engine.Words {
-	source := r.source
-	if source == nil && !r.trace.Log {
-		source = r.namingField
+func (m *traceMachine) describeStep(from int, hasOwnNames bool) engine.Words {
+	source := m.source
+	if source == nil && !m.trace.Log {
+		source = m.namingField
 	}
-	action := r.actionNamedBy(source, from)
+	action := m.actionNamedBy(source, from)
 	words := engine.Words{Sentence: action.Describe(), Brief: action.Name}
-	if r.trace.Log || !r.groups[words.Brief] && !isNameless(words.Brief, hasOwnNames) {
+	if m.trace.Log || !m.groups[words.Brief] && !isNameless(words.Brief, hasOwnNames) {
 		return words
 	}
-	to, _, _ := r.trace.Successor(from)
-	name := r.drawer.NameStep(r.layout.Trace.ChangesBetween(from, to), r.stepFacts(from, to), source)
+	to, _, _ := m.trace.Successor(from)
+	name := m.drawer.NameStep(m.layout.Trace.ChangesBetween(from, to), m.stepFacts(from, to), source)
 	if name == "" {
 		return words
 	}
@@ -48,20 +48,20 @@ func withMadeUpName(inFile engine.Words, name string) engine.Words {
 
 // describeNamelessEvent is like [traceMachine.describeStep], for an event of a graph whose edges have no names of
 // their own, or for one that is named after a group of actions.
-func (s *graphMachine) describeNamelessEvent(p *position, h *graphEvent) engine.Words {
-	words := s.describeEvent(p, h)
+func (m *graphMachine) describeNamelessEvent(p *position, h *graphEvent) engine.Words {
+	words := m.describeEvent(p, h)
 	from := int(p.At)
-	to, ok := s.successor(p, h)
-	if action, isNamed := s.traceActions()[edgeEnds{from, to}]; ok && isNamed {
+	to, ok := m.successor(p, h)
+	if action, isNamed := m.traceActions()[edgeEnds{from, to}]; ok && isNamed {
 		return engine.Words{Sentence: infer.CalledAction{Action: action}.Describe(), Brief: action.Name}
 	}
 	isDescribed := isNameless(words.Brief, false) || modelGroup.MatchString(words.Brief)
 	if !ok || from < 0 || !isDescribed {
 		return words
 	}
-	changes := s.changesBetween(from, to)
-	actor, transits := s.interpretStep(h.action, from, changes)
-	name := s.drawer.NameStep(changes, draw.Step{Actor: actor, Transits: transits, IsFailure: s.failsAt(to)}, s.source)
+	changes := m.changesBetween(from, to)
+	actor, transits := m.interpretStep(h.action, from, changes)
+	name := m.drawer.NameStep(changes, draw.Step{Actor: actor, Transits: transits, IsFailure: m.failsAt(to)}, m.source)
 	if name == "" {
 		return words
 	}
@@ -72,28 +72,28 @@ func (s *graphMachine) describeNamelessEvent(p *position, h *graphEvent) engine.
 }
 
 // namedAction returns the action that leads on from a state, with the name that the setup gives it.
-func (r *traceMachine) namedAction(from int) infer.CalledAction {
-	return r.actionNamedBy(r.source, from)
+func (m *traceMachine) namedAction(from int) infer.CalledAction {
+	return m.actionNamedBy(m.source, from)
 }
 
 // actionNamedBy is like namedAction for any source, which may be nil.
-func (r *traceMachine) actionNamedBy(source *infer.NameSource, from int) infer.CalledAction {
-	_, action, _ := r.trace.Successor(from)
+func (m *traceMachine) actionNamedBy(source *infer.NameSource, from int) infer.CalledAction {
+	_, action, _ := m.trace.Successor(from)
 	return infer.CalledAction{Action: action}.RenamedBy(source, from)
 }
 
 // findNameSources returns the variables that could name the steps, or nil if the edges have names
 // of their own.
-func (a *graphSet) findNameSources() infer.NameSources {
-	if a.hasOwnStepNames() {
+func (g *graphSet) findNameSources() infer.NameSources {
+	if g.hasOwnStepNames() {
 		return nil
 	}
-	return a.guess.FindNameSources()
+	return g.guess.FindNameSources()
 }
 
-func (a *graphSet) hasOwnStepNames() bool {
+func (g *graphSet) hasOwnStepNames() bool {
 	hasOwnName := func(label string) bool { return !trace.GenericAction.MatchString(trace.ParseActionCall(label).Name) }
-	for _, v := range a.versions {
+	for _, v := range g.versions {
 		if !v.Graph.Unlabelled && slices.ContainsFunc(v.Graph.Labels, hasOwnName) {
 			return true
 		}
@@ -103,11 +103,11 @@ func (a *graphSet) hasOwnStepNames() bool {
 
 // namedAction returns the action of an event that leads to a state, with the name that the setup
 // gives it.
-func (s *graphMachine) namedAction(h *graphEvent, to int) (_ infer.CalledAction, isNamed bool) {
-	if s.source == nil {
+func (m *graphMachine) namedAction(h *graphEvent, to int) (_ infer.CalledAction, isNamed bool) {
+	if m.source == nil {
 		return infer.CalledAction{Action: h.action}, false
 	}
-	if a, ok := s.source.ActionIn(s.varsWithoutWrappers(to)); ok {
+	if a, ok := m.source.ActionIn(m.varsWithoutWrappers(to)); ok {
 		return a, true
 	}
 	return infer.CalledAction{Action: h.action}, false

@@ -65,22 +65,22 @@ func NewIndex(values []Value) *Index { return &Index{values: values} }
 
 // Find returns a position of the value, or -1. It tries the position guess first, since most files
 // keep the order of members.
-func (x *Index) Find(v Value, guess int) int {
-	if guess >= 0 && guess < len(x.values) && x.values[guess].Equal(v) {
+func (index *Index) Find(v Value, guess int) int {
+	if guess >= 0 && guess < len(index.values) && index.values[guess].Equal(v) {
 		return guess
 	}
 	const shortList = 8 // scanning up to this many plain values is cheaper than hashing
-	if len(x.values) > shortList || len(v.Items) > 0 && len(x.values) > 1 {
-		at, ok := x.lookUpByHash(v)
+	if len(index.values) > shortList || len(v.Items) > 0 && len(index.values) > 1 {
+		at, ok := index.lookUpByHash(v)
 		if !ok {
 			return -1
 		}
-		if x.values[at].Equal(v) {
+		if index.values[at].Equal(v) {
 			return at
 		}
 	}
-	for i := range x.values {
-		if i != guess && x.values[i].Equal(v) {
+	for i := range index.values {
+		if i != guess && index.values[i].Equal(v) {
 			return i
 		}
 	}
@@ -88,15 +88,15 @@ func (x *Index) Find(v Value, guess int) int {
 }
 
 // lookUpByHash returns the first position whose value has the same hash.
-func (x *Index) lookUpByHash(v Value) (int, bool) {
-	if x.positions == nil {
-		x.seed = maphash.MakeSeed()
-		x.positions = make(map[uint64]int, len(x.values))
-		for i := len(x.values) - 1; i >= 0; i-- {
-			x.positions[x.values[i].hash(x.seed)] = i
+func (index *Index) lookUpByHash(v Value) (int, bool) {
+	if index.positions == nil {
+		index.seed = maphash.MakeSeed()
+		index.positions = make(map[uint64]int, len(index.values))
+		for i := len(index.values) - 1; i >= 0; i-- {
+			index.positions[index.values[i].hash(index.seed)] = i
 		}
 	}
-	at, ok := x.positions[v.hash(x.seed)]
+	at, ok := index.positions[v.hash(index.seed)]
 	return at, ok
 }
 

@@ -117,9 +117,9 @@ func raiseConsistentIndex(s *state, at engine.At, _ *engine.Recorder) {
 	r.finishEntry()
 }
 
-func (r *member) finishEntry() {
-	r.appliedIndex = r.nextEntry()
-	r.phase = idle
+func (m *member) finishEntry() {
+	m.appliedIndex = m.nextEntry()
+	m.phase = idle
 }
 
 // blocksCommitBackend allows a commit only for a batch with a write. A new index alone causes none,

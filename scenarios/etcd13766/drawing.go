@@ -18,18 +18,18 @@ const (
 )
 
 // visibleBackend returns what a member serves, or will serve after its restart.
-func (r *member) visibleBackend() backend {
-	if r.isDown {
-		return r.disk
+func (m *member) visibleBackend() backend {
+	if m.isDown {
+		return m.disk
 	}
-	return r.memory
+	return m.memory
 }
 
-func (r *member) activityText() string {
-	if r.isDown {
+func (m *member) activityText() string {
+	if m.isDown {
 		return "down"
 	}
-	return [...]string{"idle", "about to write", "has written"}[r.phase]
+	return [...]string{"idle", "about to write", "has written"}[m.phase]
 }
 
 func (m *model) buildView(s *state, _ engine.Tallies) engine.View {
@@ -136,8 +136,8 @@ func (m *model) memberNode(name string, r *member, c scene.Context) scene.Node {
 
 // memoryData returns the data of items in memory. Their position is the consistent index, except within
 // an apply, where that index is raised before or after the write.
-func (r *member) memoryData(items ...scene.Item) *scene.Data {
-	position := [...]int8{idle: r.memory.consistentIndex, begun: r.appliedIndex, written: r.nextEntry()}[r.phase]
+func (m *member) memoryData(items ...scene.Item) *scene.Data {
+	position := [...]int8{idle: m.memory.consistentIndex, begun: m.appliedIndex, written: m.nextEntry()}[m.phase]
 	return &scene.Data{Kind: scene.Store, Content: scene.Contents(items), Position: int(position), Volatile: true}
 }
 

@@ -19,14 +19,14 @@ func (m *model) noWriteIsSkipped(s *state) engine.Reason {
 	return m.findViolation(s, (*member).hasSkipped, text)
 }
 
-func (r *member) hasSkipped(e int) bool { return e < int(r.appliedIndex) && r.memory.writes[e] == 0 }
+func (m *member) hasSkipped(e int) bool { return e < int(m.appliedIndex) && m.memory.writes[e] == 0 }
 
 // noWriteIsRepeated holds if no member has written an entry twice, in memory or on disk.
 func (m *model) noWriteIsRepeated(s *state) engine.Reason {
 	return m.findViolation(s, (*member).hasRepeated, "m{0} has written entry {1} twice, so its revision is too high"+highlightRevision)
 }
 
-func (r *member) hasRepeated(e int) bool { return r.memory.writes[e] > 1 || r.disk.writes[e] > 1 }
+func (m *member) hasRepeated(e int) bool { return m.memory.writes[e] > 1 || m.disk.writes[e] > 1 }
 
 // diskIndexMatchesData holds if each disk has the writes of exactly the entries that its consistent
 // index covers. It asks nothing of the memory.
@@ -38,11 +38,11 @@ func (m *model) diskIndexMatchesData(s *state) engine.Reason {
 	return m.findViolation(s, (*member).isIndexBehind, "m{0} has the write of entry {1} on disk, but consistent index {3}"+highlightDiskIndex)
 }
 
-func (r *member) isIndexAhead(e int) bool {
-	return e < int(r.disk.consistentIndex) && r.disk.writes[e] == 0
+func (m *member) isIndexAhead(e int) bool {
+	return e < int(m.disk.consistentIndex) && m.disk.writes[e] == 0
 }
-func (r *member) isIndexBehind(e int) bool {
-	return e >= int(r.disk.consistentIndex) && r.disk.writes[e] > 0
+func (m *member) isIndexBehind(e int) bool {
+	return e >= int(m.disk.consistentIndex) && m.disk.writes[e] > 0
 }
 
 // everyKeyIsOnDisk holds once each member has committed the write of every entry. A member that is down is not
@@ -51,7 +51,7 @@ func (m *model) everyKeyIsOnDisk(s *state) engine.Reason {
 	return m.findViolation(s, (*member).lacksOnDisk, "m{0} does not have key {2:key} on disk ~ m{0} never gets key {2:key}"+highlightKeyOnDisk)
 }
 
-func (r *member) lacksOnDisk(e int) bool { return r.disk.writes[e] == 0 }
+func (m *member) lacksOnDisk(e int) bool { return m.disk.writes[e] == 0 }
 
 // findViolation returns the finding for the first member and entry e, counted from 0, for which
 // isWrong is true. The finding's numbers are the member, the entry, its key and the consistent

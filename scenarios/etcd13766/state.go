@@ -25,7 +25,7 @@ type member struct {
 	disk         backend // as of the last commit
 }
 
-func (r *member) nextEntry() int8 { return r.appliedIndex + 1 }
+func (m *member) nextEntry() int8 { return m.appliedIndex + 1 }
 
 // A backend is the content of a member's database.
 type backend struct {

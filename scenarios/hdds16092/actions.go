@@ -178,7 +178,7 @@ func (m *model) beginShutdown(s *state, at engine.At, r *engine.Recorder) {
 // takesLastSnapshot reports whether a shutdown takes a snapshot. It does if Ratis has handed out an
 // entry since the last one, unless the snapshot would have to wait for a flush
 // (OzoneManagerStateMachine.takeSnapshot).
-func (o *replica) takesLastSnapshot() bool { return !o.Behind() && o.Handed > o.Taken }
+func (r *replica) takesLastSnapshot() bool { return !r.Behind() && r.Handed > r.Taken }
 
 // blocksFinishShutdown returns why the process cannot exit. It waits for its snapshot and for the
 // batch that the flush thread is at, but not for batches that have not begun.
@@ -230,18 +230,18 @@ func (m *model) restart(s *state, at engine.At, r *engine.Recorder) {
 
 // exitProcess ends the process of an OM, and sets its indexes back to the transaction index.
 // RocksDB stays, and so do the answers to entries that the OM will not apply again.
-func (o *replica) exitProcess(how phase) {
-	o.Stop()
-	o.phase = how
-	o.cache = o.db
-	for i := o.Index + 1; i <= maxLog; i++ {
-		o.answers[i] = noAnswer
+func (r *replica) exitProcess(how phase) {
+	r.Stop()
+	r.phase = how
+	r.cache = r.db
+	for i := r.Index + 1; i <= maxLog; i++ {
+		r.answers[i] = noAnswer
 	}
 }
 
-// blocksUnlessRunning refuses every event of o, which is OM x, while it has no process.
-func (o *replica) blocksUnlessRunning(x int8) engine.Reason {
-	switch o.phase {
+// blocksUnlessRunning refuses every event of r, which is OM x, while it has no process.
+func (r *replica) blocksUnlessRunning(x int8) engine.Reason {
+	switch r.phase {
 	case down:
 		return engine.Because("om{0} is down", int(x)+1)
 	case terminated:

@@ -36,24 +36,24 @@ type omScene struct {
 	disputed int8 // an entry to which some OM has responded wrongly, or 0
 }
 
-func (v omScene) drawNode() scene.Node {
-	node := scene.Node{Key: string(v.d), Role: v.roleText()}
-	switch v.o.phase {
+func (s omScene) drawNode() scene.Node {
+	node := scene.Node{Key: string(s.d), Role: s.roleText()}
+	switch s.o.phase {
 	case down:
 		node.Condition = scene.Stopped
-		if v.setup.Is("crash", "on") {
+		if s.setup.Is("crash", "on") {
 			node.Condition = "down" // the state does not say whether it has crashed or shut down
 		}
 	case terminated:
 		node.Condition = scene.Terminated
 	}
-	row := []scene.Place{v.logPlace(), v.responsePlace()}
-	folded := v.storagePlaces()
-	if v.canStop(v.x) {
-		row = slices.Insert(row, 1, v.indexPlaces()...)
+	row := []scene.Place{s.logPlace(), s.responsePlace()}
+	folded := s.storagePlaces()
+	if s.canStop(s.x) {
+		row = slices.Insert(row, 1, s.indexPlaces()...)
 	} else {
 		node.Size = scene.Narrow
-		folded = append([]scene.Place{v.dbPlace()}, v.deletedTablePlaces()...)
+		folded = append([]scene.Place{s.dbPlace()}, s.deletedTablePlaces()...)
 	}
 	for i := range row {
 		row[i].Placement = scene.InRow
@@ -62,128 +62,128 @@ func (v omScene) drawNode() scene.Node {
 	return node
 }
 
-func (v omScene) roleText() string {
+func (s omScene) roleText() string {
 	switch {
-	case v.o.phase == stopping:
+	case s.o.phase == stopping:
 		return "STOPPING"
-	case v.isUpgraded(v.o, v.x):
+	case s.isUpgraded(s.o, s.x):
 		return "RESTARTED WITH THE FIX"
-	case v.o.phase == up && v.o.hasStopped:
+	case s.o.phase == up && s.o.hasStopped:
 		return "RESTARTED"
 	}
 	return ""
 }
 
 // logPlace draws the Raft log. An entry that is flushed beyond the transaction index is the defect.
-func (v omScene) logPlace() scene.Place {
+func (s omScene) logPlace() scene.Place {
 	var entries []scene.Item
-	for i := int8(1); i <= v.lastEntry(); i++ {
-		r := v.requests[i-1]
+	for i := int8(1); i <= s.lastEntry(); i++ {
+		r := s.requests[i-1]
 		name := opNames[r.op]
 		if r.op == conf {
 			name = "startup"
 		}
-		entry := v.d.LogEntry(i, name, scene.Plain)
+		entry := s.d.LogEntry(i, name, scene.Plain)
 		switch {
-		case r.op == conf && i <= v.o.Handed, r.op != conf && i <= v.o.Rows:
+		case r.op == conf && i <= s.o.Handed, r.op != conf && i <= s.o.Rows:
 			entry.Look = scene.Flushed
-		case r.op != conf && i <= v.o.Executed:
+		case r.op != conf && i <= s.o.Executed:
 			entry.Look = scene.Applied
 		}
-		entry.Flag = scene.Harm.If(v.c.IsBroken("progress") && !v.c.IsBroken("no-termination") && v.o.phase == up && i == v.o.Handed+1)
+		entry.Flag = scene.Harm.If(s.c.IsBroken("progress") && !s.c.IsBroken("no-termination") && s.o.phase == up && i == s.o.Handed+1)
 		entries = append(entries, entry)
 	}
-	index := v.d.Mark("transaction index", "Transaction index", v.o.Index, "index")
-	index.Flag = v.indexFlag()
-	log := v.d.Log(entries, v.d.Mark("flushed", "Flush", v.o.Rows, "rows"), index)
-	log.Data = v.raftLog.LogData(v.lastEntry(),
-		scene.Progress{Index: int(max(v.o.Handed, v.o.Rows)), Behind: "applied fewer", Volatile: true},
-		scene.Progress{Index: int(v.o.Rows), Behind: "flushed fewer"},
-		scene.Progress{Index: v.coveredTransaction(), Behind: "a lower index"})
+	index := s.d.Mark("transaction index", "Transaction index", s.o.Index, "index")
+	index.Flag = s.indexFlag()
+	log := s.d.Log(entries, s.d.Mark("flushed", "Flush", s.o.Rows, "rows"), index)
+	log.Data = s.raftLog.LogData(s.lastEntry(),
+		scene.Progress{Index: int(max(s.o.Handed, s.o.Rows)), Behind: "applied fewer", Volatile: true},
+		scene.Progress{Index: int(s.o.Rows), Behind: "flushed fewer"},
+		scene.Progress{Index: s.coveredTransaction(), Behind: "a lower index"})
 	return log
 }
 
 // indexFlag returns the flag of a wrong transaction index. At first the index is itself the failure. Once a low
 // index has made the OM terminate or respond wrongly, it is flagged as the cause.
-func (v omScene) indexFlag() scene.Flag {
+func (s omScene) indexFlag() scene.Flag {
 	switch {
-	case v.c.IsBroken("index-true") && v.raftLog.Transaction(v.o.Index) > v.o.Rows:
+	case s.c.IsBroken("index-true") && s.raftLog.Transaction(s.o.Index) > s.o.Rows:
 		return scene.Harm
-	case !v.c.IsBroken("index-covers") || !v.o.isIndexTooLow():
+	case !s.c.IsBroken("index-covers") || !s.o.isIndexTooLow():
 		return scene.NoFlag
-	case v.o.phase == terminated || v.c.IsBroken("agreement") && v.firstWrongResponse(v.o) > 0:
+	case s.o.phase == terminated || s.c.IsBroken("agreement") && s.firstWrongResponse(s.o) > 0:
 		return scene.Cause
 	}
 	return scene.Harm
 }
 
 // storagePlaces draws the places that a key passes through: the cache, the double buffer and RocksDB.
-func (v omScene) storagePlaces() []scene.Place {
-	cache := v.d.LoseCache(v.d.Cache(v.keyItems(&v.o.cache, false)...), !v.o.isRunning())
+func (s omScene) storagePlaces() []scene.Place {
+	cache := s.d.LoseCache(s.d.Cache(s.keyItems(&s.o.cache, false)...), !s.o.isRunning())
 	cache.Data = &scene.Data{
 		Kind:     scene.Store,
 		Content:  scene.Contents(cache.Items),
-		Position: int(max(v.o.Executed, v.o.Rows)),
+		Position: int(max(s.o.Executed, s.o.Rows)),
 		Volatile: true,
 	}
-	db := v.dbPlace()
-	buffer := v.d.Buffer("buffer", v.bufferedEntries(v.o))
+	db := s.dbPlace()
+	buffer := s.d.Buffer("buffer", s.bufferedEntries(s.o))
 	cache.Essential = true
 	buffer.Essential = true
 	db.Essential = true
 	cache.Flows = true
 	buffer.Flows = true
 	buffer.Span = scene.Columns / 3
-	cache.Heads = v.keyHeads()
-	return append([]scene.Place{cache, buffer, db}, v.deletedTablePlaces()...)
+	cache.Heads = s.keyHeads()
+	return append([]scene.Place{cache, buffer, db}, s.deletedTablePlaces()...)
 }
 
-func (v omScene) dbPlace() scene.Place {
-	db := v.d.DB(v.keyItems(&v.o.db, true)...)
-	db.Data = v.storedData(db)
-	db.Heads = v.keyHeads()
+func (s omScene) dbPlace() scene.Place {
+	db := s.d.DB(s.keyItems(&s.o.db, true)...)
+	db.Data = s.storedData(db)
+	db.Heads = s.keyHeads()
 	return db
 }
 
 // storedData returns the data of a table in RocksDB.
-func (v omScene) storedData(table scene.Place) *scene.Data {
-	return &scene.Data{Kind: scene.Store, Content: scene.Contents(table.Items), Position: int(v.o.Rows)}
+func (s omScene) storedData(table scene.Place) *scene.Data {
+	return &scene.Data{Kind: scene.Store, Content: scene.Contents(table.Items), Position: int(s.o.Rows)}
 }
 
 // coveredTransaction returns the last transaction that the transaction index covers. It ignores CONF entries,
 // because only a snapshot moves the index onto them. Otherwise an OM that has taken no snapshot would seem to lag.
-func (v omScene) coveredTransaction() int { return int(v.raftLog.Transaction(v.o.Index)) }
+func (s omScene) coveredTransaction() int { return int(s.raftLog.Transaction(s.o.Index)) }
 
 // indexPlaces draws the places that an index passes through: memory, a Ratis snapshot and RocksDB.
-func (v omScene) indexPlaces() []scene.Place {
-	o := v.o
+func (s omScene) indexPlaces() []scene.Place {
+	o := s.o
 	applied := scene.Item{
-		ID:    v.d.ID("index", "applied"),
+		ID:    s.d.ID("index", "applied"),
 		Text:  indexText(o.Applied),
 		Sub:   "in memory",
 		Look:  scene.Memory,
-		Cells: v.d.Cells("applied", "state"),
+		Cells: s.d.Cells("applied", "state"),
 	}
 	if !o.isRunning() {
 		applied.Text = "–"
 		applied.Sub = "not running"
 		applied.Look = scene.Absent
 	}
-	applied.Flag = scene.Cause.If(v.indexFlag() == scene.Harm && o.Applied < o.Flushed)
-	taken := scene.Item{Text: "–", Sub: "none", Look: scene.Absent, Cells: v.d.Cells("snapshot")}
+	applied.Flag = scene.Cause.If(s.indexFlag() == scene.Harm && o.Applied < o.Flushed)
+	taken := scene.Item{Text: "–", Sub: "none", Look: scene.Absent, Cells: s.d.Cells("snapshot")}
 	switch {
 	case o.Taking && o.Read == om.Kept:
 		taken.Sub = "writes nothing"
 		taken.Look = scene.Plain
 	case o.Taking:
-		taken.ID = v.d.ID("index", "read")
+		taken.ID = s.d.ID("index", "read")
 		taken.From = applied.ID
 		taken.Text = indexText(o.Read)
 		taken.Sub = "was read"
 		taken.Look = scene.Held
 	}
-	stored := scene.Item{ID: v.d.ID("index", indexText(o.Index)), From: v.d.ID("index", "read"), Text: indexText(o.Index), Sub: "in RocksDB",
-		Look: scene.Disk, Flag: v.indexFlag(), Cells: v.d.Cells("index")}
+	stored := scene.Item{ID: s.d.ID("index", indexText(o.Index)), From: s.d.ID("index", "read"), Text: indexText(o.Index), Sub: "in RocksDB",
+		Look: scene.Disk, Flag: s.indexFlag(), Cells: s.d.Cells("index")}
 	place := func(title string, item scene.Item, flows bool) scene.Place {
 		return scene.Place{Title: title, Term: title, Span: scene.Columns / 3, Flows: flows, Essential: true, Items: []scene.Item{item}}
 	}
@@ -193,17 +193,17 @@ func (v omScene) indexPlaces() []scene.Place {
 	snapshot.Compare = scene.CompareNever
 	inMemory := place("Applied index", applied, true)
 	inMemory.Data = &scene.Data{Kind: scene.Counters, Counts: []int{int(o.Applied)}, Volatile: true}
-	index.Data = &scene.Data{Kind: scene.Counters, Counts: []int{v.coveredTransaction()}}
+	index.Data = &scene.Data{Kind: scene.Counters, Counts: []int{s.coveredTransaction()}}
 	return []scene.Place{inMemory, snapshot, index}
 }
 
-func (v omScene) namesKey(k int) bool {
-	return slices.ContainsFunc(v.requests, func(r request) bool { return r.op == renameKey || r.op != conf && int(r.key) == k })
+func (s omScene) namesKey(k int) bool {
+	return slices.ContainsFunc(s.requests, func(r request) bool { return r.op == renameKey || r.op != conf && int(r.key) == k })
 }
 
-func (v omScene) keyHeads() (heads []string) {
+func (s omScene) keyHeads() (heads []string) {
 	for k, name := range keyNames {
-		if v.namesKey(k) {
+		if s.namesKey(k) {
 			heads = append(heads, "key "+name)
 		}
 	}
@@ -211,7 +211,7 @@ func (v omScene) keyHeads() (heads []string) {
 }
 
 // keyItems draws the keys that the log names, as RocksDB has them or as a lookup finds them.
-func (v omScene) keyItems(t *tables, isDB bool) []scene.Item {
+func (s omScene) keyItems(t *tables, isDB bool) []scene.Item {
 	table := "key-cache/"
 	look := scene.Memory
 	if isDB {
@@ -220,22 +220,22 @@ func (v omScene) keyItems(t *tables, isDB bool) []scene.Item {
 	}
 	var items []scene.Item
 	for k, name := range keyNames {
-		if !v.namesKey(k) {
+		if !s.namesKey(k) {
 			continue
 		}
 		item := scene.Item{
 			Text:  "key " + name,
 			Sub:   "absent",
 			Look:  scene.Absent,
-			Cells: v.d.Cells(table+name, table+name+"-update", table+"open"),
+			Cells: s.d.Cells(table+name, table+name+"-update", table+"open"),
 		}
 		switch row := t.keyTable[k]; {
 		case row.blocks != noBlocks:
 			item.Sub = "updateID " + indexText(row.updateID)
 			item.Term = "UpdateID"
 			item.Look = look
-			isReadable := isDB || v.o.isRunning()
-			if isReadable && (v.setup.Is("log", "replace") || v.setup.Is("log", "publish")) {
+			isReadable := isDB || s.o.isRunning()
+			if isReadable && (s.setup.Is("log", "replace") || s.setup.Is("log", "publish")) {
 				item.Text = blockNames[row.blocks] + " blocks"
 			}
 		case t.openKeyTable[k]:
@@ -243,7 +243,7 @@ func (v omScene) keyItems(t *tables, isDB bool) []scene.Item {
 			item.Look = look
 		}
 		if isDB {
-			item.Flag = v.keyFlag(k)
+			item.Flag = s.keyFlag(k)
 		}
 		items = append(items, item)
 	}
@@ -251,29 +251,29 @@ func (v omScene) keyItems(t *tables, isDB bool) []scene.Item {
 }
 
 // keyFlag marks a row that the log does not imply, or one that is too new for a repeated entry.
-func (v omScene) keyFlag(k int) scene.Flag {
-	row := v.o.db.keyTable[k]
-	if v.c.IsBroken("state-agreement") && v.hasFlushedLog(v.o) && row.blocks != v.expected.keyTable[k].blocks {
+func (s omScene) keyFlag(k int) scene.Flag {
+	row := s.o.db.keyTable[k]
+	if s.c.IsBroken("state-agreement") && s.hasFlushedLog(s.o) && row.blocks != s.expected.keyTable[k].blocks {
 		return scene.Harm
 	}
-	return scene.Cause.If(v.c.IsBroken("no-termination") && v.o.phase == terminated && row.rejectsUpdateID(v.o.Index+1))
+	return scene.Cause.If(s.c.IsBroken("no-termination") && s.o.phase == terminated && row.rejectsUpdateID(s.o.Index+1))
 }
 
 // deletedTablePlaces draws the deletedTable, or nothing if the log deletes no key.
-func (v omScene) deletedTablePlaces() []scene.Place {
-	if !slices.ContainsFunc(v.requests, func(r request) bool { return r.op == deleteKey }) {
+func (s omScene) deletedTablePlaces() []scene.Place {
+	if !slices.ContainsFunc(s.requests, func(r request) bool { return r.op == deleteKey }) {
 		return nil
 	}
-	deletedTable := v.o.db.deletedTable
-	item := scene.Item{Text: "none", Look: scene.Absent, Cells: v.d.Cells("deleted")}
+	deletedTable := s.o.db.deletedTable
+	item := scene.Item{Text: "none", Look: scene.Absent, Cells: s.d.Cells("deleted")}
 	if !deletedTable.isEmpty() {
 		item.Text = deletedTableText(deletedTable)
 		item.Look = scene.Disk
 	}
-	item.Flag = scene.Harm.If(v.c.IsBroken("blocks-kept", "state-agreement") && !deletedTable.isSubsetOf(v.expected.deletedTable))
+	item.Flag = scene.Harm.If(s.c.IsBroken("blocks-kept", "state-agreement") && !deletedTable.isSubsetOf(s.expected.deletedTable))
 	place := scene.ValuePlace("To be deleted", item)
-	place.Data = v.storedData(place)
-	place.Essential = v.canStop(v.x)
+	place.Data = s.storedData(place)
+	place.Essential = s.canStop(s.x)
 	place.Span = scene.Columns / 2
 	return []scene.Place{place}
 }
@@ -304,38 +304,38 @@ func (m *model) firstWrongResponse(o *replica) int8 {
 }
 
 // responsePlace draws the OM's last response. If an OM has responded wrongly, all show that entry.
-func (v omScene) responsePlace() scene.Place {
-	stray := v.firstWrongResponse(v.o)
-	shown := cmp.Or(stray, v.disputed, v.lastEntry())
-	for shown > 0 && v.o.answers[shown] == noAnswer {
+func (s omScene) responsePlace() scene.Place {
+	stray := s.firstWrongResponse(s.o)
+	shown := cmp.Or(stray, s.disputed, s.lastEntry())
+	for shown > 0 && s.o.answers[shown] == noAnswer {
 		shown--
 	}
-	item := scene.Item{Text: "none yet", Look: scene.Absent, Cells: v.d.Cells("state")}
+	item := scene.Item{Text: "none yet", Look: scene.Absent, Cells: s.d.Cells("state")}
 	if shown > 0 {
-		item.Text = fmt.Sprintf("entry %d: %s", shown, answerNames[v.o.answers[shown]])
+		item.Text = fmt.Sprintf("entry %d: %s", shown, answerNames[s.o.answers[shown]])
 		item.Look = scene.Plain
-		item.Cells = append(item.Cells, v.d.Cells("answer/"+indexText(shown))...)
+		item.Cells = append(item.Cells, s.d.Cells("answer/"+indexText(shown))...)
 	}
-	item.Flag = scene.Harm.If(v.c.IsBroken("agreement") && stray > 0)
-	if v.o.phase == terminated {
+	item.Flag = scene.Harm.If(s.c.IsBroken("agreement") && stray > 0)
+	if s.o.phase == terminated {
 		item.Text = "IllegalArgumentException"
 		item.Look = scene.Plain
-		item.Flag = scene.Harm.If(v.c.IsBroken("no-termination"))
+		item.Flag = scene.Harm.If(s.c.IsBroken("no-termination"))
 	}
 	place := scene.ValuePlace("Result", item)
 	place.Essential = true
-	place.Data = v.responseData()
+	place.Data = s.responseData()
 	return place
 }
 
 // responseData has the response to each request. An OM that has terminated shows its exception instead.
-func (v omScene) responseData() *scene.Data {
-	data := &scene.Data{Unknown: v.o.phase == terminated}
-	for i, r := range v.requests {
+func (s omScene) responseData() *scene.Data {
+	data := &scene.Data{Unknown: s.o.phase == terminated}
+	for i, r := range s.requests {
 		if r.op == conf {
 			continue
 		}
-		if a := v.o.answers[i+1]; a == noAnswer {
+		if a := s.o.answers[i+1]; a == noAnswer {
 			data.Content = append(data.Content, "")
 		} else {
 			data.Content = append(data.Content, answerNames[a])

@@ -29,7 +29,7 @@ func indexCoversFlushedRows(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-func (o *replica) isIndexTooLow() bool { return o.Index < o.Rows }
+func (r *replica) isIndexTooLow() bool { return r.Index < r.Rows }
 
 // indexCoversOnlyFlushedRows holds if each RocksDB has the rows of all transactions up to its
 // transaction index. The index may go on over CONF entries, which have no rows.

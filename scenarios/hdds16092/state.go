@@ -40,7 +40,7 @@ const (
 	terminated // by an exception in a request (ExitUtils.terminate)
 )
 
-func (o *replica) isRunning() bool { return o.phase == up || o.phase == stopping }
+func (r *replica) isRunning() bool { return r.phase == up || r.phase == stopping }
 
 // tables holds the rows of the only bucket.
 type tables struct {

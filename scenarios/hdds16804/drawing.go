@@ -96,8 +96,8 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context, sent history) sce
 }
 
 // isKeptDuplicateQueued reports whether a duplicate that the patch has kept now waits for a thread.
-func (w *nodeDrawing) isKeptDuplicateQueued() bool {
-	return slices.ContainsFunc(w.sent, func(c sentCommand) bool { return c.node == w.node && c.wasKept && c.fate == fateQueued })
+func (d *nodeDrawing) isKeptDuplicateQueued() bool {
+	return slices.ContainsFunc(d.sent, func(c sentCommand) bool { return c.node == d.node && c.wasKept && c.fate == fateQueued })
 }
 
 // containersFitBesideTasks reports whether the containers fit beside the running tasks.
@@ -133,46 +133,46 @@ func (m *model) commandLabel(c datanode.Command) (text, sub string) {
 }
 
 // taskFlag marks a task that runs beside its twin, or that was started for a deposed leader.
-func (w *nodeDrawing) taskFlag(p datanode.Place, c datanode.Command) scene.Flag {
+func (d *nodeDrawing) taskFlag(p datanode.Place, c datanode.Command) scene.Flag {
 	if p != datanode.Running {
 		return scene.NoFlag
 	}
 	equal := 0
-	for _, other := range w.s.nodes[w.node].In(datanode.Running) {
+	for _, other := range d.s.nodes[d.node].In(datanode.Running) {
 		if other.Container == c.Container && other.Kind.Work() == c.Kind.Work() {
 			equal++
 		}
 	}
-	if equal > 1 && w.context.IsBroken("one-at-a-time") {
+	if equal > 1 && d.context.IsBroken("one-at-a-time") {
 		return scene.Harm
 	}
-	return scene.Harm.If(c.Has(datanode.Deposed) && w.context.IsBroken("no-stale-start"))
+	return scene.Harm.If(c.Has(datanode.Deposed) && d.context.IsBroken("no-stale-start"))
 }
 
 // lossViolatesProperty reports whether the loss of a command violates a property now.
-func (w *nodeDrawing) lossViolatesProperty(f fate) bool {
+func (d *nodeDrawing) lossViolatesProperty(f fate) bool {
 	switch f.stage {
 	case lost:
-		return w.context.IsBroken("no-lost-command", "processed-in-the-end", "repaired-in-the-end")
+		return d.context.IsBroken("no-lost-command", "processed-in-the-end", "repaired-in-the-end")
 	case lostWithExpired:
-		return w.context.IsBroken("no-expired-loss", "repaired-in-the-end")
+		return d.context.IsBroken("no-expired-loss", "repaired-in-the-end")
 	}
 	return false
 }
 
 // eachFate calls visit with the newest command for each work on each container, and with the key
 // of the cell that shows its fate.
-func (w *nodeDrawing) eachFate(visit func(c datanode.Command, f fate, cell string)) {
-	for container := int8(1); int(container) <= w.containerCount; container++ {
-		for _, work := range w.distinctWorkKinds() {
-			f := w.s.fateOf(w.node, container, work)
-			visit(datanode.Command{Container: container, Kind: work, Term: f.term}, f, w.taskCellKey(container, work))
+func (d *nodeDrawing) eachFate(visit func(c datanode.Command, f fate, cell string)) {
+	for container := int8(1); int(container) <= d.containerCount; container++ {
+		for _, work := range d.distinctWorkKinds() {
+			f := d.s.fateOf(d.node, container, work)
+			visit(datanode.Command{Container: container, Kind: work, Term: f.term}, f, d.taskCellKey(container, work))
 		}
 	}
 }
 
-func (w *nodeDrawing) taskCellKey(container int8, work datanode.Kind) string {
-	return w.name + "/task/" + work.String() + "/" + containerName(container)
+func (d *nodeDrawing) taskCellKey(container int8, work datanode.Kind) string {
+	return d.name + "/task/" + work.String() + "/" + containerName(container)
 }
 
 // workResults say what a finished work has done to its container.
@@ -181,29 +181,29 @@ var workResults = map[datanode.Kind]string{
 }
 
 // containerRow shows for each container how far the newest command for a work has come.
-func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
-	place := scene.Place{Title: "Containers", Term: "Container", Essential: w.nodeCount == 1,
-		Cells: []string{w.name + "/counter/success", w.name + "/counter/failed"}}
-	if len(w.distinctWorkKinds()) > 1 {
+func (d *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
+	place := scene.Place{Title: "Containers", Term: "Container", Essential: d.nodeCount == 1,
+		Cells: []string{d.name + "/counter/success", d.name + "/counter/failed"}}
+	if len(d.distinctWorkKinds()) > 1 {
 		place.Title = "To " + taskTitles[work]
-	} else if counter := w.name + "/counter/"; w.context.Tallies[counter+"requests"] > 0 {
+	} else if counter := d.name + "/counter/"; d.context.Tallies[counter+"requests"] > 0 {
 		format := "counted: %d succeeded, %d failed"
-		if w.containersFitBesideTasks() {
+		if d.containersFitBesideTasks() {
 			format = "%d done, %d failed"
 		}
-		place.Hint = fmt.Sprintf(format, w.context.Tallies[counter+"success"], w.context.Tallies[counter+"failed"])
+		place.Hint = fmt.Sprintf(format, d.context.Tallies[counter+"success"], d.context.Tallies[counter+"failed"])
 	}
-	if w.containersFitBesideTasks() || len(w.distinctWorkKinds()) > 1 && w.containerCount <= fewContainers {
+	if d.containersFitBesideTasks() || len(d.distinctWorkKinds()) > 1 && d.containerCount <= fewContainers {
 		place.Span = scene.Columns / 2
 	}
 	result := workResults[work]
-	if work == datanode.EC && w.containerCount > fewContainers { // no room for the word
+	if work == datanode.EC && d.containerCount > fewContainers { // no room for the word
 		result = "done"
 	}
-	for container := int8(1); int(container) <= w.containerCount; container++ {
-		f := w.s.fateOf(w.node, container, work)
-		item := scene.Item{Text: containerName(container), Look: scene.Absent, Flag: scene.Harm.If(w.lossViolatesProperty(f)),
-			Cells: []string{w.taskCellKey(container, work), w.name + "/processed/" + containerName(container)}}
+	for container := int8(1); int(container) <= d.containerCount; container++ {
+		f := d.s.fateOf(d.node, container, work)
+		item := scene.Item{Text: containerName(container), Look: scene.Absent, Flag: scene.Harm.If(d.lossViolatesProperty(f)),
+			Cells: []string{d.taskCellKey(container, work), d.name + "/processed/" + containerName(container)}}
 		switch f.stage {
 		case notSent:
 			item.Sub = "no command"

@@ -177,11 +177,11 @@ func (h history) withFate(node int, fate commandFate) history {
 
 // identifyItems gives the drawn commands and tasks the IDs of their records, so that each slides from place to place
 // even if an equal one has ended. The items are in the order of their place, which need not be that of sending.
-func (w *nodeDrawing) identifyItems() {
+func (d *nodeDrawing) identifyItems() {
 	for _, place := range []datanode.Place{datanode.OnTheWay, datanode.Commands, datanode.Waiting, datanode.Running} {
-		items := w.commands.Items(place)
-		records := w.sent.withFate(w.node, fatesOfPlaces[place])
-		drawn := slices.DeleteFunc(slices.Clone(w.s.nodes[w.node].In(place)), func(c datanode.Command) bool { return c.Has(datanode.Remembered) })
+		items := d.commands.Items(place)
+		records := d.sent.withFate(d.node, fatesOfPlaces[place])
+		drawn := slices.DeleteFunc(slices.Clone(d.s.nodes[d.node].In(place)), func(c datanode.Command) bool { return c.Has(datanode.Remembered) })
 		for i, c := range drawn {
 			own := slices.IndexFunc(records, func(sent sentCommand) bool { return sent.command == bareCommand(c) })
 			items[i].ID = records[own].id

@@ -163,11 +163,11 @@ func allWorkIsDone(s *state) engine.Reason {
 
 // violationReason returns a finding whose text may name the request's datanode {0}, container {1},
 // work {2} and term {3}.
-func (e *request) violationReason(text string) engine.Reason {
-	return e.violationReasonWithCount(text, 0)
+func (r *request) violationReason(text string) engine.Reason {
+	return r.violationReasonWithCount(text, 0)
 }
 
 // violationReasonWithCount is like violationReason, but the text may also name count as {4}.
-func (e *request) violationReasonWithCount(text string, count int) engine.Reason {
-	return engine.Because(text, int(e.node), int(e.container), int(e.work), int(e.term), count)
+func (r *request) violationReasonWithCount(text string, count int) engine.Reason {
+	return engine.Because(text, int(r.node), int(r.container), int(r.work), int(r.term), count)
 }

@@ -54,29 +54,29 @@ const (
 	duplicateOfExpired
 )
 
-func (e *request) has(o outcome) bool { return e.outcomes&o != 0 }
+func (r *request) has(o outcome) bool { return r.outcomes&o != 0 }
 
-func (e *request) isUsed() bool { return e.node > 0 }
+func (r *request) isUsed() bool { return r.node > 0 }
 
-func (e *request) matches(node, container int8, work datanode.Kind, term int8) bool {
-	return e.node == node && e.container == container && e.work == work && e.term == term
+func (r *request) matches(node, container int8, work datanode.Kind, term int8) bool {
+	return r.node == node && r.container == container && r.work == work && r.term == term
 }
 
 // isSameWork reports whether two requests differ at most in their term.
-func (e *request) isSameWork(o *request) bool {
-	return e.node == o.node && e.container == o.container && e.work == o.work
+func (r *request) isSameWork(o *request) bool {
+	return r.node == o.node && r.container == o.container && r.work == o.work
 }
 
-func (e *request) sortsBefore(o *request) bool {
+func (r *request) sortsBefore(o *request) bool {
 	switch {
-	case e.node != o.node:
-		return e.node < o.node
-	case e.container != o.container:
-		return e.container < o.container
-	case e.work != o.work:
-		return e.work < o.work
+	case r.node != o.node:
+		return r.node < o.node
+	case r.container != o.container:
+		return r.container < o.container
+	case r.work != o.work:
+		return r.work < o.work
 	}
-	return e.term < o.term
+	return r.term < o.term
 }
 
 // find returns the request with these values, or nil.

@@ -139,15 +139,15 @@ func forceClose(s *state, _ engine.At, r *engine.Recorder) {
 
 // replicasToForceClose returns all QUASI_CLOSED replicas with the highest sequence ID, or why SCM
 // closes none. It needs three origins, and waits while an UNHEALTHY replica has a higher one.
-func (c *scm) replicasToForceClose() (chosen nodeSet, why engine.Reason) {
-	if c.containerState == datanode.Closed {
+func (s *scm) replicasToForceClose() (chosen nodeSet, why engine.Reason) {
+	if s.containerState == datanode.Closed {
 		return chosen, engine.Because("the container is closed already")
 	}
 	highestQuasiClosed := int8(-1)
 	highestUnhealthy := int8(-1)
 	unhealthyNode := 0
 	var origins [maxNodes + 1]bool
-	for i, replica := range c.replicas {
+	for i, replica := range s.replicas {
 		switch replica.state {
 		case datanode.QuasiClosed:
 			highestQuasiClosed = max(highestQuasiClosed, replica.sequenceID)
@@ -168,7 +168,7 @@ func (c *scm) replicasToForceClose() (chosen nodeSet, why engine.Reason) {
 	case highestQuasiClosed < highestUnhealthy:
 		return chosen, engine.Because("d{0} is UNHEALTHY and has a higher BCSID", unhealthyNode+1)
 	}
-	for i, replica := range c.replicas {
+	for i, replica := range s.replicas {
 		chosen[i] = replica.state == datanode.QuasiClosed && replica.sequenceID == highestQuasiClosed
 	}
 	return chosen, engine.Reason{}
@@ -234,30 +234,30 @@ func copyReplica(s *state, at engine.At, r *engine.Recorder) {
 // copySources returns the usable replicas with the highest sequence ID
 // (RatisUnderReplicationHandler.getSources). A CLOSED container prefers CLOSED replicas. UNHEALTHY
 // ones are usable only if there is no other.
-func (c *scm) copySources() (chosen nodeSet) {
+func (s *scm) copySources() (chosen nodeSet) {
 	usable := func(replica reportedReplica) bool {
 		return replica.state == datanode.Closed || replica.state == datanode.QuasiClosed
 	}
 	switch {
-	case c.containerState == datanode.Closed && c.hasReplica(func(replica reportedReplica) bool { return replica.state == datanode.Closed }):
+	case s.containerState == datanode.Closed && s.hasReplica(func(replica reportedReplica) bool { return replica.state == datanode.Closed }):
 		usable = func(replica reportedReplica) bool { return replica.state == datanode.Closed }
-	case !c.hasReplica(usable):
+	case !s.hasReplica(usable):
 		usable = func(replica reportedReplica) bool { return replica.state == datanode.Unhealthy }
 	}
 	highest := int8(-1)
-	for _, replica := range c.replicas {
+	for _, replica := range s.replicas {
 		if usable(replica) {
 			highest = max(highest, replica.sequenceID)
 		}
 	}
-	for i, replica := range c.replicas {
+	for i, replica := range s.replicas {
 		chosen[i] = usable(replica) && replica.sequenceID == highest
 	}
 	return chosen
 }
 
-func (c *scm) hasReplica(is func(reportedReplica) bool) bool {
-	return slices.ContainsFunc(c.replicas[:], is)
+func (s *scm) hasReplica(is func(reportedReplica) bool) bool {
+	return slices.ContainsFunc(s.replicas[:], is)
 }
 
 // blocksDeleteStale lets SCM delete a stale replica once it has enough good ones
@@ -287,10 +287,10 @@ func deleteStale(s *state, at engine.At, r *engine.Recorder) {
 }
 
 // goodReplicaCount returns how many replicas are CLOSED, or QUASI_CLOSED and not stale.
-func (c *scm) goodReplicaCount() int {
+func (s *scm) goodReplicaCount() int {
 	n := 0
-	for _, replica := range c.replicas {
-		if replica.state == datanode.Closed || replica.state == datanode.QuasiClosed && !c.isStale(replica) {
+	for _, replica := range s.replicas {
+		if replica.state == datanode.Closed || replica.state == datanode.QuasiClosed && !s.isStale(replica) {
 			n++
 		}
 	}
@@ -298,8 +298,8 @@ func (c *scm) goodReplicaCount() int {
 }
 
 // isStale reports whether a replica is QUASI_CLOSED in a CLOSED container, at another sequence ID.
-func (c *scm) isStale(replica reportedReplica) bool {
-	return c.containerState == datanode.Closed && replica.state == datanode.QuasiClosed && replica.sequenceID != c.sequenceID
+func (s *scm) isStale(replica reportedReplica) bool {
+	return s.containerState == datanode.Closed && replica.state == datanode.QuasiClosed && replica.sequenceID != s.sequenceID
 }
 
 // scmKnowledge returns what SCM knows. With scm=off it has no events, and knows every replica as it

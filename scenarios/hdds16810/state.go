@@ -74,16 +74,16 @@ const (
 	getChecksumInfo = firstGetBlock + datanode.MaxBlocks // asks for the Merkle tree
 )
 
-func (c rpc) isGetBlock() bool { return c >= firstGetBlock && c < getChecksumInfo }
+func (r rpc) isGetBlock() bool { return r >= firstGetBlock && r < getChecksumInfo }
 
 // chunk returns the chunk that a ReadChunk call asks for.
-func (c rpc) chunk() int8 { return int8(c) }
+func (r rpc) chunk() int8 { return int8(r) }
 
 // block returns the block that a GetBlock or ReadChunk call is about.
-func (c rpc) block() int8 { return diskPart(c).block() }
+func (r rpc) block() int8 { return diskPart(r).block() }
 
 // withinBlock returns the call as [datanode.Reconciliation.RepairBlock] names it.
-func (c rpc) withinBlock() int8 { return int8(min(c, firstGetBlock)) }
+func (r rpc) withinBlock() int8 { return int8(min(r, firstGetBlock)) }
 
 // diskPart is a chunk, by its index, or the file of block b, as datanode.MaxChunks + b.
 type diskPart int8

@@ -44,9 +44,9 @@ func TestStoredRandomRunsAreNeverGood(t *testing.T) {
 // smallSpace is a machine whose searches stop after three states.
 type smallSpace struct{ engine.Machine }
 
-func (m smallSpace) Space(start engine.State, limits engine.Limits) engine.Space {
+func (s smallSpace) Space(start engine.State, limits engine.Limits) engine.Space {
 	limits.States = 3
-	return m.Machine.Space(start, limits)
+	return s.Machine.Space(start, limits)
 }
 
 func TestSimulateStoppedSearch(t *testing.T) {

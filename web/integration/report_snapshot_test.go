@@ -21,11 +21,11 @@ type heldSearch struct {
 	gate   <-chan struct{}
 }
 
-func (m heldSearch) Space(s engine.State, l engine.Limits) engine.Space {
-	if m.isHeld.Load() {
-		<-m.gate
+func (h heldSearch) Space(s engine.State, l engine.Limits) engine.Space {
+	if h.isHeld.Load() {
+		<-h.gate
 	}
-	return m.Machine.Space(s, l)
+	return h.Machine.Space(s, l)
 }
 
 // verdictParts selects the headings, the answer, the limits and the cells of a check page.

@@ -71,13 +71,13 @@ func startServerWithLog(t *testing.T, log io.Writer, args ...string) *testServer
 }
 
 // stop shuts the server down, and fails the test unless it exits cleanly.
-func (r *testServer) stop(t *testing.T) {
+func (s *testServer) stop(t *testing.T) {
 	t.Helper()
-	r.cancel()
-	<-r.done
-	if r.code != exitOK || r.rest != "" || r.stderr.Len() > 0 {
+	s.cancel()
+	<-s.done
+	if s.code != exitOK || s.rest != "" || s.stderr.Len() > 0 {
 		t.Errorf("the server ended with %d, printed %q after its first line and logged %q, want 0 and nothing in either",
-			r.code, r.rest, r.stderr.String())
+			s.code, s.rest, s.stderr.String())
 	}
 }
 

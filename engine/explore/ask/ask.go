@@ -133,19 +133,19 @@ func (b *Bound) holdsForCells(cells []engine.Cell) bool {
 	return all
 }
 
-func (t *boundCondition) holds(cells []engine.Cell) bool {
+func (b *boundCondition) holds(cells []engine.Cell) bool {
 	first := cells[0]
-	if t.Is == Differs {
+	if b.Is == Differs {
 		return slices.ContainsFunc(cells, func(c engine.Cell) bool { return c.Value != first.Value })
 	}
-	t.seen.add(first)
-	if !cellHasValue(first, t.Value) {
-		return t.Is == IsNot
+	b.seen.add(first)
+	if !cellHasValue(first, b.Value) {
+		return b.Is == IsNot
 	}
-	if !t.met.Load() {
-		t.met.Store(true)
+	if !b.met.Load() {
+		b.met.Store(true)
 	}
-	return t.Is == Is
+	return b.Is == Is
 }
 
 // cellHasValue reports whether a cell has a value, as the model writes it or as a reader is shown

@@ -90,18 +90,18 @@ func (b *Bound) Words(v engine.View) string {
 	return strings.Join(all, " and ")
 }
 
-func (t *boundCondition) inWords(v *engine.View) string {
-	c := t.cells[0].In(v)
+func (b *boundCondition) inWords(v *engine.View) string {
+	c := b.cells[0].In(v)
 	label := c.Label
 	if label == "" {
-		label = t.Key
+		label = b.Key
 	}
-	if t.Is == Differs {
+	if b.Is == Differs {
 		return label + " differs"
 	}
-	value := t.Value
+	value := b.Value
 	if c.Value == value {
 		value = c.Said()
 	}
-	return fmt.Sprintf("%s: %s %s %s", v.WithAliases().Panels[t.cells[0].Panel].Title, label, t.Is, value)
+	return fmt.Sprintf("%s: %s %s %s", v.WithAliases().Panels[b.cells[0].Panel].Title, label, b.Is, value)
 }

@@ -15,21 +15,21 @@ func Rank(level string) int {
 }
 
 // normalizeOrder puts the entries in the order in which they were written, each once.
-func (p *growingLog) normalizeOrder() {
-	if p.back > 10*p.forth {
-		slices.Reverse(p.Entries)
-		p.Odd.Reversed = true
-		p.Odd.Back = 0
+func (l *growingLog) normalizeOrder() {
+	if l.back > 10*l.forth {
+		slices.Reverse(l.Entries)
+		l.Odd.Reversed = true
+		l.Odd.Back = 0
 	}
-	if n := len(p.Entries); n > 1 && n%2 == 0 && isEachEntryDoubled(p.Entries) {
+	if n := len(l.Entries); n > 1 && n%2 == 0 && isEachEntryDoubled(l.Entries) {
 		for i := range n / 2 {
-			p.Entries[i] = p.Entries[2*i]
+			l.Entries[i] = l.Entries[2*i]
 		}
-		if p.AuditOnly() {
-			p.Audit -= n / 2
+		if l.AuditOnly() {
+			l.Audit -= n / 2
 		}
-		p.Entries = p.Entries[:n/2]
-		p.Odd.Doubled = true
+		l.Entries = l.Entries[:n/2]
+		l.Odd.Doubled = true
 	}
 }
 

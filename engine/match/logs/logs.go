@@ -159,34 +159,34 @@ type growingLog struct {
 }
 
 // addEntry counts an entry, and keeps it if it is wanted.
-func (p *growingLog) addEntry(h parsedLine, keep bool) {
+func (l *growingLog) addEntry(h parsedLine, keep bool) {
 	e := h.Entry
 	switch {
-	case p.last == 0:
-		p.First = math.MaxInt64
-		p.Last = math.MinInt64
-		p.Least = Rank("ERROR")
-	case e.At < p.last:
-		p.back++
-		if p.Odd.Back == 0 && p.last-e.At > 1000 {
-			p.Odd.Back = e.Line
-			p.Odd.BackBy = p.last - e.At
+	case l.last == 0:
+		l.First = math.MaxInt64
+		l.Last = math.MinInt64
+		l.Least = Rank("ERROR")
+	case e.At < l.last:
+		l.back++
+		if l.Odd.Back == 0 && l.last-e.At > 1000 {
+			l.Odd.Back = e.Line
+			l.Odd.BackBy = l.last - e.At
 		}
-	case e.At > p.last:
-		p.forth++
+	case e.At > l.last:
+		l.forth++
 	}
-	p.last = e.At
-	p.First = min(p.First, e.At)
-	p.Last = max(p.Last, e.At)
-	p.Whole = p.Whole || h.whole
+	l.last = e.At
+	l.First = min(l.First, e.At)
+	l.Last = max(l.Last, e.At)
+	l.Whole = l.Whole || h.whole
 	if e.IsAudit() {
-		p.Audit++
+		l.Audit++
 	} else {
-		p.Least = min(p.Least, Rank(e.Level))
+		l.Least = min(l.Least, Rank(e.Level))
 	}
 	if keep {
-		p.Entries = append(p.Entries, e)
+		l.Entries = append(l.Entries, e)
 	} else {
-		p.Others++
+		l.Others++
 	}
 }

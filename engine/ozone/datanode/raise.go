@@ -4,93 +4,93 @@ import "interleave/engine"
 
 // Raises returns the value to which the container BCSID rises after the round with a peer, or why
 // it stays (KeyValueHandler.advanceContainerBcsIdForFullyCoveredRound).
-func (t *Reconciliation) Raises(v *ReconcileVersion, own *Replica) (value int8, why engine.Reason) {
-	if t.Phase < ReconcileRepairs {
+func (r *Reconciliation) Raises(v *ReconcileVersion, own *Replica) (value int8, why engine.Reason) {
+	if r.Phase < ReconcileRepairs {
 		return 0, engine.Because("no round")
 	}
-	if t.usesVariantRule(v) { // neither the code of the report nor its patch
-		return t.raiseByVariantRule(v, own)
+	if r.usesVariantRule(v) { // neither the code of the report nor its patch
+		return r.raiseByVariantRule(v, own)
 	}
-	if why := t.requireCleanRoundWithHigherBlock(own); !why.Well() {
+	if why := r.requireCleanRoundWithHigherBlock(own); !why.Well() {
 		return 0, why
 	}
-	if t.PeerKnown { // the patch: the peer has sent its container BCSID
-		return t.capAtPeerBCSID(own)
+	if r.PeerKnown { // the patch: the peer has sent its container BCSID
+		return r.capAtPeerBCSID(own)
 	}
 	// Without the patch, a block BCSID of the peer is taken for its container BCSID. That is the bug
 	// of HDDS-16810: a partly repaired peer has complete blocks above its container BCSID.
-	return t.Adopted, engine.Reason{}
+	return r.Adopted, engine.Reason{}
 }
 
 // requireCleanRoundWithHigherBlock returns why a round allows no raise, with or without the patch.
 // Each repaired block must be as complete as the peer's, no chunk may have been dropped as unhealthy,
 // and some adopted block BCSID must be above the container BCSID.
-func (t *Reconciliation) requireCleanRoundWithHigherBlock(own *Replica) engine.Reason {
-	if why := t.RequireCleanRound(); !why.Well() {
+func (r *Reconciliation) requireCleanRoundWithHigherBlock(own *Replica) engine.Reason {
+	if why := r.RequireCleanRound(); !why.Well() {
 		return why
 	}
-	if t.Adopted <= own.BCSID {
+	if r.Adopted <= own.BCSID {
 		return engine.Because("no block BCSID above {0} was taken over", int(own.BCSID))
 	}
 	return engine.Reason{}
 }
 
 // RequireCleanRound returns why the round with the current peer is not clean, or the zero Reason.
-func (t *Reconciliation) RequireCleanRound() engine.Reason {
+func (r *Reconciliation) RequireCleanRound() engine.Reason {
 	switch {
-	case !t.Covered:
-		return engine.Because("a block did not become as complete as d{0}'s", int(t.Peer()))
-	case t.Filtered > 0:
-		return engine.Because("{0|chunk was|chunks were} dropped as unhealthy at d{1}", int(t.Filtered), int(t.Peer()))
+	case !r.Covered:
+		return engine.Because("a block did not become as complete as d{0}'s", int(r.Peer()))
+	case r.Filtered > 0:
+		return engine.Because("{0|chunk was|chunks were} dropped as unhealthy at d{1}", int(r.Filtered), int(r.Peer()))
 	}
 	return engine.Reason{}
 }
 
 // capAtPeerBCSID returns the raise that the patch allows: to the highest adopted block BCSID, but
 // never above the container BCSID that the peer has sent.
-func (t *Reconciliation) capAtPeerBCSID(own *Replica) (value int8, why engine.Reason) {
-	if t.PeerBCSID <= own.BCSID {
-		return 0, engine.Because("d{0} itself claims no more than {1}", int(t.Peer()), int(t.PeerBCSID))
+func (r *Reconciliation) capAtPeerBCSID(own *Replica) (value int8, why engine.Reason) {
+	if r.PeerBCSID <= own.BCSID {
+		return 0, engine.Because("d{0} itself claims no more than {1}", int(r.Peer()), int(r.PeerBCSID))
 	}
-	return min(t.Adopted, t.PeerBCSID), engine.Reason{}
+	return min(r.Adopted, r.PeerBCSID), engine.Reason{}
 }
 
 // usesVariantRule reports whether one of the three rules of raiseByVariantRule decides this round.
-func (t *Reconciliation) usesVariantRule(v *ReconcileVersion) bool {
-	lacksPeerBCSID := v.NeedsBCSID && !t.PeerKnown
-	return t.Equal || v.RaisesPerBlock || lacksPeerBCSID
+func (r *Reconciliation) usesVariantRule(v *ReconcileVersion) bool {
+	lacksPeerBCSID := v.NeedsBCSID && !r.PeerKnown
+	return r.Equal || v.RaisesPerBlock || lacksPeerBCSID
 }
 
 // raiseByVariantRule is like [Reconciliation.Raises], for the versions that the model has only for
 // comparison. The bug and the patch can be checked without it.
-func (t *Reconciliation) raiseByVariantRule(v *ReconcileVersion, own *Replica) (value int8, why engine.Reason) {
+func (r *Reconciliation) raiseByVariantRule(v *ReconcileVersion, own *Replica) (value int8, why engine.Reason) {
 	switch {
-	case t.Equal: // HDDS-16011 proposes that equal trees take the higher container BCSID.
-		return t.PeerBCSID, engine.Reason{}
+	case r.Equal: // HDDS-16011 proposes that equal trees take the higher container BCSID.
+		return r.PeerBCSID, engine.Reason{}
 	case v.RaisesPerBlock: // Releases 2.1 and 2.2 have raised already, in PutBlock.
 		return 0, engine.Because("this version raises with each block")
 	}
-	if why := t.requireCleanRoundWithHigherBlock(own); !why.Well() {
+	if why := r.requireCleanRoundWithHigherBlock(own); !why.Well() {
 		return 0, why
 	}
 	// NeedsBCSID, a stricter patch that the report rejects, never trusts an unpatched peer.
-	return 0, engine.Because("d{0} sends no container BCSID", int(t.Peer()))
+	return 0, engine.Because("d{0} sends no container BCSID", int(r.Peer()))
 }
 
 // BlocksRaise allows one raise in a round, after its repairs, and only if the BCSID grows.
-func (t *Reconciliation) BlocksRaise(v *ReconcileVersion, own *Replica) engine.Reason {
+func (r *Reconciliation) BlocksRaise(v *ReconcileVersion, own *Replica) engine.Reason {
 	switch {
-	case t.Phase == ReconcileIdle:
+	case r.Phase == ReconcileIdle:
 		return engine.Because("it is not reconciling")
-	case t.Phase < ReconcileRepairs:
-		return engine.Because("it has not asked d{0} yet", int(t.Peer()))
-	case t.Pending():
-		return engine.Because("it must repair block {0} first", int(t.Head()))
+	case r.Phase < ReconcileRepairs:
+		return engine.Because("it has not asked d{0} yet", int(r.Peer()))
+	case r.Pending():
+		return engine.Because("it must repair block {0} first", int(r.Head()))
 	}
-	if _, why := t.Raises(v, own); !why.Well() {
+	if _, why := r.Raises(v, own); !why.Well() {
 		return why
 	}
-	if t.Phase == ReconcileRepairs && v.WritesTreeFirst && !t.Equal {
+	if r.Phase == ReconcileRepairs && v.WritesTreeFirst && !r.Equal {
 		return engine.Because("it first writes its Merkle tree")
 	}
 	return engine.Reason{}
@@ -98,9 +98,9 @@ func (t *Reconciliation) BlocksRaise(v *ReconcileVersion, own *Replica) engine.R
 
 // Raise raises the container BCSID. That ends the round if no tree is left to write: either the two trees were
 // equal, or this version has written its tree first.
-func (t *Reconciliation) Raise(v *ReconcileVersion, own *Replica) {
-	own.BCSID, _ = t.Raises(v, own)
-	if t.Equal || t.Phase == ReconcileWritten {
-		t.endRound()
+func (r *Reconciliation) Raise(v *ReconcileVersion, own *Replica) {
+	own.BCSID, _ = r.Raises(v, own)
+	if r.Equal || r.Phase == ReconcileWritten {
+		r.endRound()
 	}
 }

@@ -53,137 +53,137 @@ type blockRepair struct {
 }
 
 // Start begins a task: the tree file is read once.
-func (t *Reconciliation) Start(own *Replica, peers [MaxPeers]int8) {
-	*t = Reconciliation{Phase: ReconcileNext, Peers: peers, Tree: own.Tree}
+func (r *Reconciliation) Start(own *Replica, peers [MaxPeers]int8) {
+	*r = Reconciliation{Phase: ReconcileNext, Peers: peers, Tree: own.Tree}
 }
 
 // Peer returns the number of the peer whose turn it is, or 0 without a task.
-func (t *Reconciliation) Peer() int8 { return t.Peers[0] }
+func (r *Reconciliation) Peer() int8 { return r.Peers[0] }
 
 // BlocksFetch returns why the task cannot fetch from a peer. It must be that peer's turn, and the previous
 // round must be over.
-func (t *Reconciliation) BlocksFetch(peer int8) engine.Reason {
+func (r *Reconciliation) BlocksFetch(peer int8) engine.Reason {
 	switch {
-	case t.Phase == ReconcileIdle:
+	case r.Phase == ReconcileIdle:
 		return engine.Because("it is not reconciling")
-	case t.Phase > ReconcileServed:
-		return engine.Because("it is not finished with d{0}", int(t.Peer()))
-	case t.Peer() != peer:
-		return engine.Because("it asks d{0} first", int(t.Peer()))
+	case r.Phase > ReconcileServed:
+		return engine.Because("it is not finished with d{0}", int(r.Peer()))
+	case r.Peer() != peer:
+		return engine.Because("it asks d{0} first", int(r.Peer()))
 	}
 	return engine.Reason{}
 }
 
 // Serve does the first of the two reads with which a patched peer answers. The task keeps what was
 // read until [Reconciliation.Fetch] does the second.
-func (t *Reconciliation) Serve(v *ReconcileVersion, peer *Replica, sender *ReconcileVersion) {
-	t.Phase = ReconcileServed
+func (r *Reconciliation) Serve(v *ReconcileVersion, peer *Replica, sender *ReconcileVersion) {
+	r.Phase = ReconcileServed
 	if sender.ServesTreeFirst {
-		t.setWorklistFromDiff(peer.Tree)
+		r.setWorklistFromDiff(peer.Tree)
 		return
 	}
-	t.notePeerBCSID(v, peer)
+	r.notePeerBCSID(v, peer)
 }
 
 // Fetch reads the parts of the peer's answer that Serve has not read, and compares the trees. It reports whether the
 // round goes on. The round ends if there is no block to repair and no BCSID to adopt.
-func (t *Reconciliation) Fetch(v *ReconcileVersion, own, peer *Replica, sender *ReconcileVersion) (goesOn bool) {
-	hasTree := t.Phase == ReconcileServed && sender.ServesTreeFirst
-	hasBCSID := t.Phase == ReconcileServed && !sender.ServesTreeFirst
+func (r *Reconciliation) Fetch(v *ReconcileVersion, own, peer *Replica, sender *ReconcileVersion) (goesOn bool) {
+	hasTree := r.Phase == ReconcileServed && sender.ServesTreeFirst
+	hasBCSID := r.Phase == ReconcileServed && !sender.ServesTreeFirst
 	if !hasTree {
-		t.setWorklistFromDiff(peer.Tree)
+		r.setWorklistFromDiff(peer.Tree)
 	}
 	if sender.SendsBCSID && !hasBCSID { // the new field of the patch
-		t.notePeerBCSID(v, peer)
+		r.notePeerBCSID(v, peer)
 	}
-	t.Phase = ReconcileRepairs
-	t.Covered = true
+	r.Phase = ReconcileRepairs
+	r.Covered = true
 	trustsPeer := peer.State != Unhealthy || !v.AdoptsHealthyOnly
-	peerIsAhead := t.PeerKnown && t.PeerBCSID > own.BCSID
-	t.Equal = t.Equal && v.AdoptsEqual && peerIsAhead && trustsPeer
-	if t.Pending() || t.Equal {
+	peerIsAhead := r.PeerKnown && r.PeerBCSID > own.BCSID
+	r.Equal = r.Equal && v.AdoptsEqual && peerIsAhead && trustsPeer
+	if r.Pending() || r.Equal {
 		return true
 	}
-	t.endRound()
+	r.endRound()
 	return false
 }
 
 // Dropped returns how many chunks a round with a peer would drop as unhealthy.
-func (t *Reconciliation) Dropped(peer *Replica) int8 { return t.Tree.diff(peer.Tree).filtered }
+func (r *Reconciliation) Dropped(peer *Replica) int8 { return r.Tree.diff(peer.Tree).filtered }
 
 // setWorklistFromDiff makes the difference to a peer's tree the worklist of the round.
-func (t *Reconciliation) setWorklistFromDiff(tree Tree) {
-	d := t.Tree.diff(tree)
-	t.Whole = d.missingBlocks
-	t.Pull = d.missingChunks
-	t.Skip = d.unhealthyAtPeer
-	t.Fix = d.corruptChunks
-	t.Filtered = d.filtered
-	t.Equal = d.isEqual
+func (r *Reconciliation) setWorklistFromDiff(tree Tree) {
+	d := r.Tree.diff(tree)
+	r.Whole = d.missingBlocks
+	r.Pull = d.missingChunks
+	r.Skip = d.unhealthyAtPeer
+	r.Fix = d.corruptChunks
+	r.Filtered = d.filtered
+	r.Equal = d.isEqual
 }
 
 // notePeerBCSID keeps the container BCSID that a peer has sent, if this version has the patch and so
 // reads the field.
-func (t *Reconciliation) notePeerBCSID(v *ReconcileVersion, peer *Replica) {
+func (r *Reconciliation) notePeerBCSID(v *ReconcileVersion, peer *Replica) {
 	if v.SendsBCSID {
-		t.PeerKnown = true
-		t.PeerBCSID = peer.BCSID
+		r.PeerKnown = true
+		r.PeerBCSID = peer.BCSID
 	}
 }
 
 // SkipPeer ends the round with a peer that cannot be reached.
-func (t *Reconciliation) SkipPeer() { t.endRound() }
+func (r *Reconciliation) SkipPeer() { r.endRound() }
 
 // Pending reports whether a block is left to repair.
-func (t *Reconciliation) Pending() bool { return t.Whole|t.Pull|t.Fix != 0 || t.Repair.Active }
+func (r *Reconciliation) Pending() bool { return r.Whole|r.Pull|r.Fix != 0 || r.Repair.Active }
 
 // Head returns the block whose repair comes next, or -1. Missing blocks come first, then missing
 // chunks, then corrupt ones, so a block can come twice.
-func (t *Reconciliation) Head() int8 {
+func (r *Reconciliation) Head() int8 {
 	switch {
-	case t.Repair.Active:
-		return t.Repair.Block
-	case t.Whole != 0:
-		return t.Whole.lowest()
-	case t.Pull != 0:
-		return t.Pull.lowest() / ChunksPerBlock
-	case t.Fix != 0:
-		return t.Fix.lowest() / ChunksPerBlock
+	case r.Repair.Active:
+		return r.Repair.Block
+	case r.Whole != 0:
+		return r.Whole.lowest()
+	case r.Pull != 0:
+		return r.Pull.lowest() / ChunksPerBlock
+	case r.Fix != 0:
+		return r.Fix.lowest() / ChunksPerBlock
 	}
 	return -1
 }
 
 // BlocksRepair allows the repair of the first block of the worklist, from the peer of the round.
-func (t *Reconciliation) BlocksRepair(peer, block int8) engine.Reason {
+func (r *Reconciliation) BlocksRepair(peer, block int8) engine.Reason {
 	switch {
-	case t.Phase == ReconcileIdle:
+	case r.Phase == ReconcileIdle:
 		return engine.Because("it is not reconciling")
-	case t.Phase < ReconcileRepairs:
-		return engine.Because("it has not asked d{0} yet", int(t.Peer()))
-	case t.Peer() != peer:
-		return engine.Because("it is reconciling with d{0}", int(t.Peer()))
-	case !t.Pending():
+	case r.Phase < ReconcileRepairs:
+		return engine.Because("it has not asked d{0} yet", int(r.Peer()))
+	case r.Peer() != peer:
+		return engine.Because("it is reconciling with d{0}", int(r.Peer()))
+	case !r.Pending():
 		return engine.Because("it has no block to repair")
-	case t.Head() != block:
-		return engine.Because("it must repair block {0} first", int(t.Head()))
+	case r.Head() != block:
+		return engine.Because("it must repair block {0} first", int(r.Head()))
 	}
 	return engine.Reason{}
 }
 
 // BlocksWriteTree allows one write of the tree in a round, after the repairs and, unless the version
 // writes it first, after the raise.
-func (t *Reconciliation) BlocksWriteTree(v *ReconcileVersion, own *Replica) engine.Reason {
+func (r *Reconciliation) BlocksWriteTree(v *ReconcileVersion, own *Replica) engine.Reason {
 	switch {
-	case t.Phase == ReconcileIdle:
+	case r.Phase == ReconcileIdle:
 		return engine.Because("it is not reconciling")
-	case t.Phase < ReconcileRepairs:
-		return engine.Because("it has not asked d{0} yet", int(t.Peer()))
-	case t.Pending():
-		return engine.Because("it must repair block {0} first", int(t.Head()))
-	case t.Phase == ReconcileWritten:
+	case r.Phase < ReconcileRepairs:
+		return engine.Because("it has not asked d{0} yet", int(r.Peer()))
+	case r.Pending():
+		return engine.Because("it must repair block {0} first", int(r.Head()))
+	case r.Phase == ReconcileWritten:
 		return engine.Because("it has written its Merkle tree")
 	}
-	if value, why := t.Raises(v, own); why.Well() && (t.Equal || !v.WritesTreeFirst) {
+	if value, why := r.Raises(v, own); why.Well() && (r.Equal || !v.WritesTreeFirst) {
 		return engine.Because("it first raises its container BCSID to {0}", int(value))
 	}
 	return engine.Reason{}
@@ -191,22 +191,22 @@ func (t *Reconciliation) BlocksWriteTree(v *ReconcileVersion, own *Replica) engi
 
 // WriteTree persists the task's tree as the tree of the replica. That ends the round, unless the container BCSID is
 // still to be raised.
-func (t *Reconciliation) WriteTree(v *ReconcileVersion, own *Replica) {
-	own.Tree = t.Tree
-	if _, why := t.Raises(v, own); why.Well() {
-		t.Phase = ReconcileWritten
+func (r *Reconciliation) WriteTree(v *ReconcileVersion, own *Replica) {
+	own.Tree = r.Tree
+	if _, why := r.Raises(v, own); why.Well() {
+		r.Phase = ReconcileWritten
 		return
 	}
-	t.endRound()
+	r.endRound()
 }
 
 // endRound goes on to the next peer, or ends the task. It clears the values of the round, so that
 // equal situations are equal states.
-func (t *Reconciliation) endRound() {
-	next := Reconciliation{Phase: ReconcileNext, Tree: t.Tree}
-	copy(next.Peers[:], t.Peers[1:])
+func (r *Reconciliation) endRound() {
+	next := Reconciliation{Phase: ReconcileNext, Tree: r.Tree}
+	copy(next.Peers[:], r.Peers[1:])
 	if next.Peers[0] == 0 {
 		next = Reconciliation{}
 	}
-	*t = next
+	*r = next
 }

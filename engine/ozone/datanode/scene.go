@@ -53,28 +53,28 @@ func (d *Datanode) draw(r *Rules, label CommandLabel, flag func(Place, Command) 
 var placeLooks = [placeCount]scene.Look{Waiting: scene.Held, Running: scene.Memory, Dropping: scene.Deleted}
 
 // Item draws one more command, such as one that was dropped, with an ID of its own.
-func (w *CommandDrawing) Item(c Command, look scene.Look) scene.Item {
-	id := fmt.Sprintf("%s-c%d-%s-t%d", w.rules.Name(), c.Container, c.Kind, c.Term)
-	w.seen[id]++
-	text, sub := w.label(c)
-	item := scene.Item{ID: fmt.Sprint(id, "-", w.seen[id]), Text: text, Sub: sub, Look: look}
-	if w.byTerm {
+func (d *CommandDrawing) Item(c Command, look scene.Look) scene.Item {
+	id := fmt.Sprintf("%s-c%d-%s-t%d", d.rules.Name(), c.Container, c.Kind, c.Term)
+	d.seen[id]++
+	text, sub := d.label(c)
+	item := scene.Item{ID: fmt.Sprint(id, "-", d.seen[id]), Text: text, Sub: sub, Look: look}
+	if d.byTerm {
 		item.Sender = c.Term
 	}
 	return item
 }
 
 // Items returns the drawn commands of a place.
-func (w *CommandDrawing) Items(p Place) []scene.Item { return w.items[p] }
+func (d *CommandDrawing) Items(p Place) []scene.Item { return d.items[p] }
 
 // CommandQueue draws the commands that have arrived from SCM and are no task yet.
-func (w *CommandDrawing) CommandQueue() scene.Place {
-	return w.queuePlace(Commands, "commands", scene.Place{Title: "Command queue", Hint: "from SCM", Term: "Command"})
+func (d *CommandDrawing) CommandQueue() scene.Place {
+	return d.queuePlace(Commands, "commands", scene.Place{Title: "Command queue", Hint: "from SCM", Term: "Command"})
 }
 
 // SupervisorQueue draws the tasks that wait for a thread.
-func (w *CommandDrawing) SupervisorQueue() scene.Place {
-	return w.queuePlace(Waiting, "queue", scene.Place{
+func (d *CommandDrawing) SupervisorQueue() scene.Place {
+	return d.queuePlace(Waiting, "queue", scene.Place{
 		Title: "Supervisor queue",
 		Hint:  "tasks that wait for a thread",
 		Term:  "Replication supervisor",
@@ -82,14 +82,14 @@ func (w *CommandDrawing) SupervisorQueue() scene.Place {
 }
 
 // RunningTasks draws the tasks whose work is being done.
-func (w *CommandDrawing) RunningTasks() scene.Place {
-	return w.queuePlace(Running, "running", scene.Place{Title: "Running", Hint: w.datanode.describeBusyThreads(w.rules)})
+func (d *CommandDrawing) RunningTasks() scene.Place {
+	return d.queuePlace(Running, "running", scene.Place{Title: "Running", Hint: d.datanode.describeBusyThreads(d.rules)})
 }
 
-func (w *CommandDrawing) queuePlace(p Place, cell string, place scene.Place) scene.Place {
+func (d *CommandDrawing) queuePlace(p Place, cell string, place scene.Place) scene.Place {
 	place.Shape = scene.Queue
-	place.Items = w.items[p]
-	place.Cells = []string{w.rules.Name() + "/" + cell}
+	place.Items = d.items[p]
+	place.Cells = []string{d.rules.Name() + "/" + cell}
 	return place
 }
 

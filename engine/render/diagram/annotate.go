@@ -181,7 +181,7 @@ func firstFailureFocus(f *analysis.ExtendedRun) (focus initialFocus) {
 // Judge adjusts the flags with which the scene marks the values that violate a property. If the step's
 // outcome is [analysis.Failed], it keeps them. If it is [analysis.Healed], it removes them. Otherwise
 // it turns them into [scene.Cause].
-func (s *Diagram) Judge(outcome analysis.Outcome) { adjustFlagsToOutcome(s.Scene, outcome) }
+func (d *Diagram) Judge(outcome analysis.Outcome) { adjustFlagsToOutcome(d.Scene, outcome) }
 
 // adjustFlagsToOutcome changes the flags of drawing in place: it keeps them if the outcome is a failure,
 // removes them if it is healed, and otherwise turns them into [scene.Cause].

@@ -56,11 +56,11 @@ func newCardGrid(nodes []scene.Node) cardGrid {
 	return l
 }
 
-func (l *cardGrid) addTiers(nodes []scene.Node, perTier int) {
+func (g *cardGrid) addTiers(nodes []scene.Node, perTier int) {
 	for row := range slices.Chunk(nodes, perTier) {
 		t := tier{nodes: row, blanks: perTier - len(row)}
-		l.recordSpans(len(l.tiers), t)
-		l.tiers = append(l.tiers, t)
+		g.recordSpans(len(g.tiers), t)
+		g.tiers = append(g.tiers, t)
 	}
 }
 
@@ -92,9 +92,9 @@ func (t tier) widthShare(n scene.Node) float64 {
 	return narrowShare
 }
 
-// recordSpans stores in l.spans the left and right edge of each node of the row t, together with the
+// recordSpans stores in g.spans the left and right edge of each node of the row t, together with the
 // given index, which is the number of that row or stripTier.
-func (l cardGrid) recordSpans(index int, t tier) {
+func (g cardGrid) recordSpans(index int, t tier) {
 	total := float64(t.blanks)
 	left := 0.0
 	for _, node := range t.nodes {
@@ -102,7 +102,7 @@ func (l cardGrid) recordSpans(index int, t tier) {
 	}
 	for _, node := range t.nodes {
 		right := left + 100*t.widthShare(node)/total
-		l.spans[node.Key] = span{index, left, right}
+		g.spans[node.Key] = span{index, left, right}
 		left = right
 	}
 }

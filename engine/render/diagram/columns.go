@@ -32,8 +32,8 @@ type Column struct {
 
 // Table returns the replicas that the diagram draws as rows, and their columns. It returns nothing if
 // all nodes are cards.
-func (s *Diagram) Table() (replicas []scene.Node, columns []Column) {
-	r := newRenderer(s, Options{})
+func (d *Diagram) Table() (replicas []scene.Node, columns []Column) {
+	r := newRenderer(d, Options{})
 	r.isListing = true
 	t := r.newShownTable()
 	if t == nil {
@@ -115,6 +115,6 @@ func withOwnNumber(shown scene.Mark, p scene.Place) scene.Mark {
 
 // AlignedSign returns how the processes of an opened trace compare in a column of its scene, such as
 // "≠ op differs at entry 1". It is empty for a shared variable.
-func (s *Diagram) AlignedSign(column nested.AlignedColumn) string {
-	return newRenderer(s, Options{}).alignedSign(column).text
+func (d *Diagram) AlignedSign(column nested.AlignedColumn) string {
+	return newRenderer(d, Options{}).alignedSign(column).text
 }

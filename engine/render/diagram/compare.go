@@ -49,13 +49,13 @@ func (r *renderer) hidesValueOf(n scene.Node) bool {
 }
 
 // signOf returns the sign for the comparison of a column, or the zero sign if it has none.
-func (s *Diagram) signOf(c replicas.Column) sign {
+func (d *Diagram) signOf(c replicas.Column) sign {
 	switch {
 	case c.Sign() == "":
 		return sign{}
-	case c.Relation.Agrees() && s.hasConverged:
+	case c.Relation.Agrees() && d.hasConverged:
 		return sign{convergedClass, "✓ " + c.Equality()}
-	case c.Relation == replicas.Differs && s.replicasAgree:
+	case c.Relation == replicas.Differs && d.replicasAgree:
 		return sign{"harmless", c.Sign()}
 	}
 	return sign{relationClasses[c.Relation], c.Sign()}

@@ -29,11 +29,11 @@ type cure struct {
 // Cure returns the item that the diagram draws solid green, because the same run fails there without the patch.
 // node is the key of its node, place the ID of its place, and item its index there. failure is what the item says
 // without the patch, or "" if the diagram has no such item. Only an [Annotator] gives a diagram one.
-func (s *Diagram) Cure() (node, place string, item int, failure string) {
-	if s.cureNow == nil {
+func (d *Diagram) Cure() (node, place string, item int, failure string) {
+	if d.cureNow == nil {
 		return "", "", 0, ""
 	}
-	c := s.cureNow()
+	c := d.cureNow()
 	return c.node, c.place, c.index, c.failure
 }
 

@@ -217,16 +217,16 @@ func selectsAny(selector func(string) bool, keys []string) bool {
 
 // Cut returns a copy of the diagram with only the part of the scene that cut returns. If the diagram
 // highlights changes, cut must choose the same places in every state.
-func (s *Diagram) Cut(cut func(scene.Scene) scene.Scene) *Diagram {
-	part := *s
-	part.Scene = cut(s.Scene)
-	part.before = cut(s.before)
+func (d *Diagram) Cut(cut func(scene.Scene) scene.Scene) *Diagram {
+	part := *d
+	part.Scene = cut(d.Scene)
+	part.before = cut(d.before)
 	return &part
 }
 
 // Render returns the diagram as HTML. The functions in o are not called until the HTML is written.
-func (s *Diagram) Render(o Options) templ.Component {
-	return newRenderer(s, o).diagram()
+func (d *Diagram) Render(o Options) templ.Component {
+	return newRenderer(d, o).diagram()
 }
 
 // define returns the definition of a term from the scenario's glossary, or "" if there is none.

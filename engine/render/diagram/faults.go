@@ -47,9 +47,9 @@ var faultLegend = []legendEntry{
 }
 
 // faultSigns returns the legend entries for the faults that the diagram shows.
-func (s *Diagram) faultSigns() Signs {
+func (d *Diagram) faultSigns() Signs {
 	hasFault := func(n scene.Node) bool { return faultClass(n) != "" && n.Condition != scene.NotStarted }
 	isLost := func(r route) bool { return r.delivery == vanished }
-	return signNodeFault.onlyIf(slices.ContainsFunc(s.Scene.Nodes, hasFault)) |
-		signLostMessage.onlyIf(slices.ContainsFunc(s.routes, isLost))
+	return signNodeFault.onlyIf(slices.ContainsFunc(d.Scene.Nodes, hasFault)) |
+		signLostMessage.onlyIf(slices.ContainsFunc(d.routes, isLost))
 }

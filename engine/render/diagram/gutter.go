@@ -114,9 +114,9 @@ func wordsRow(from, to int) int {
 type itemArrow struct{ from, to placeKey }
 
 // arrowStartsAtItem reports whether an arrow begins at an item, and not at a node.
-func (s *Diagram) arrowStartsAtItem(a scene.Arrow) bool {
-	_, _, from := findItem(s.Scene, a.From)
-	return from.ID != "" && s.Scene.Node(a.From).Key == ""
+func (d *Diagram) arrowStartsAtItem(a scene.Arrow) bool {
+	_, _, from := findItem(d.Scene, a.From)
+	return from.ID != "" && d.Scene.Node(a.From).Key == ""
 }
 
 // findItemArrow returns the first arrow of the scene that begins at a cause and has both ends in sight.

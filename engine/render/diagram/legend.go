@@ -67,14 +67,14 @@ var signLegend = []struct {
 
 // UsedLegend returns an HTML legend of only those item styles and highlights, such as "on disk" or
 // "just changed", that the diagram shows when it is rendered with o.
-func (s *Diagram) UsedLegend(o Options) templ.Component { return s.UsedSigns(o).Legend() }
+func (d *Diagram) UsedLegend(o Options) templ.Component { return d.UsedSigns(o).Legend() }
 
 // UsedSigns returns the set of item styles and highlights, such as "on disk" or "just changed", that
 // the diagram shows when it is rendered with o.
-func (s *Diagram) UsedSigns(o Options) (signs Signs) {
-	r := newRenderer(s, o)
-	signs = signCompared.onlyIf(s.replicas != nil) | SignApart.onlyIf(r.marksDifference()) | s.faultSigns()
-	for _, n := range s.Scene.Nodes {
+func (d *Diagram) UsedSigns(o Options) (signs Signs) {
+	r := newRenderer(d, o)
+	signs = signCompared.onlyIf(d.replicas != nil) | SignApart.onlyIf(r.marksDifference()) | d.faultSigns()
+	for _, n := range d.Scene.Nodes {
 		for _, place := range r.placesToShow(n) {
 			if place.Tree != nil || r.isBlankedByOptions(n, place) { // trees have a legend of their own
 				continue
@@ -94,4 +94,4 @@ func (s *Diagram) UsedSigns(o Options) (signs Signs) {
 
 // Signs returns the legend entries for the item styles and flags in the scene, and always the one
 // for "just changed".
-func (s *Diagram) Signs() Signs { return sceneLegendSigns(s.Scene) | signChanged }
+func (d *Diagram) Signs() Signs { return sceneLegendSigns(d.Scene) | signChanged }

@@ -124,9 +124,9 @@ func trimSharedLeadingWords(label, other string) string {
 
 // unpatchedNoteAt returns a phrase such as "unpatched: 4" for what the item or mark at the given spot would
 // be without the patch, or "" if it is not among the values that the patch has kept correct.
-func (s *Diagram) unpatchedNoteAt(at spot) string {
-	if i := slices.IndexFunc(s.patchEffects, func(v patchEffect) bool { return v.spot == at }); i >= 0 {
-		return s.patchEffects[i].unpatchedNote
+func (d *Diagram) unpatchedNoteAt(at spot) string {
+	if i := slices.IndexFunc(d.patchEffects, func(v patchEffect) bool { return v.spot == at }); i >= 0 {
+		return d.patchEffects[i].unpatchedNote
 	}
 	return ""
 }

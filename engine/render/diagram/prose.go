@@ -59,8 +59,8 @@ func identifierLength(text string) int {
 }
 
 // terms returns the technical terms that the diagram explains, each once, the longest first.
-func (s *Diagram) terms() (terms []string) {
-	for _, node := range s.Scene.Nodes {
+func (d *Diagram) terms() (terms []string) {
+	for _, node := range d.Scene.Nodes {
 		for _, place := range node.Places {
 			terms = append(terms, place.Term)
 			for _, item := range place.Items {

@@ -59,57 +59,57 @@ func groupMessagesByRoute(passages []engine.Passage) []route {
 	return routes
 }
 
-// addSceneArrows adds each arrow between two nodes of the scene to s.routes, as a message that has not arrived. If a
+// addSceneArrows adds each arrow between two nodes of the scene to d.routes, as a message that has not arrived. If a
 // route with the same sender and receiver exists, it adds nothing, but marks that route as failing
 // if the arrow fails.
-func (s *Diagram) addSceneArrows() {
-	for _, a := range s.Scene.Arrows {
-		if s.arrowStartsAtItem(a) {
+func (d *Diagram) addSceneArrows() {
+	for _, a := range d.Scene.Arrows {
+		if d.arrowStartsAtItem(a) {
 			continue
 		}
 		if a.Lost {
-			s.addLostArrow(a)
-		} else if i := s.routeIndex(a); i >= 0 {
-			s.routes[i].fails = s.routes[i].fails || a.Fails
+			d.addLostArrow(a)
+		} else if i := d.routeIndex(a); i >= 0 {
+			d.routes[i].fails = d.routes[i].fails || a.Fails
 		} else {
 			delivery := pending
-			if a.Fails && a.From == s.actor {
+			if a.Fails && a.From == d.actor {
 				delivery = unsent
 			}
-			s.routes = append(s.routes, route{from: a.From, to: a.To, texts: []string{a.Text}, delivery: delivery, fails: a.Fails})
+			d.routes = append(d.routes, route{from: a.From, to: a.To, texts: []string{a.Text}, delivery: delivery, fails: a.Fails})
 		}
 	}
 }
 
-// addLostArrow adds a lost arrow to s.routes. Like a message, it is drawn only if the diagram shows the step's event.
+// addLostArrow adds a lost arrow to d.routes. Like a message, it is drawn only if the diagram shows the step's event.
 // If messages take the same way, their arrow gets its words and its cross, or else they would hide the fault.
-func (s *Diagram) addLostArrow(a scene.Arrow) {
-	if s.actor == "" {
+func (d *Diagram) addLostArrow(a scene.Arrow) {
+	if d.actor == "" {
 		return
 	}
-	i := s.routeIndex(a)
+	i := d.routeIndex(a)
 	if i < 0 {
-		i = len(s.routes)
-		s.routes = append(s.routes, route{from: a.From, to: a.To})
+		i = len(d.routes)
+		d.routes = append(d.routes, route{from: a.From, to: a.To})
 	}
-	lost := &s.routes[i]
+	lost := &d.routes[i]
 	lost.texts = append(lost.texts, a.Text)
 	lost.delivery = vanished
 	lost.fails = lost.fails || a.Fails
 }
 
-// routeIndex returns the position in s.routes of the route that has the ends of a, or -1.
-func (s *Diagram) routeIndex(a scene.Arrow) int {
-	return slices.IndexFunc(s.routes, func(r route) bool { return r.from == a.From && r.to == a.To })
+// routeIndex returns the position in d.routes of the route that has the ends of a, or -1.
+func (d *Diagram) routeIndex(a scene.Arrow) int {
+	return slices.IndexFunc(d.routes, func(r route) bool { return r.from == a.From && r.to == a.To })
 }
 
 // isFailingRoute reports whether the arrow r is drawn as a failure. That is so if it is marked as failing, or if its
 // message arrives at a node where a value has just changed and is flagged as the failure.
-func (s *Diagram) isFailingRoute(r route) bool {
+func (d *Diagram) isFailingRoute(r route) bool {
 	getsWrongValue := func(p scene.Place) bool {
-		old, _ := placeAt(s.before, placeKey{r.to, p.ID()})
+		old, _ := placeAt(d.before, placeKey{r.to, p.ID()})
 		isWrongValue := isValuePlace(p) && len(p.Items) > 0 && p.Items[0].Flag == scene.Harm
 		return isWrongValue && !holdsSameItem(old, 0, p.Items[0])
 	}
-	return r.fails || r.delivery == arrived && slices.ContainsFunc(s.Scene.Node(r.to).Places, getsWrongValue)
+	return r.fails || r.delivery == arrived && slices.ContainsFunc(d.Scene.Node(r.to).Places, getsWrongValue)
 }

@@ -192,9 +192,9 @@ func (r *renderer) stripTrails(t *shownTable, strip []scene.Node) bool {
 
 // rowsOf returns the rows that a column of the section draws. In a section that wraps, it leaves out the trailing rows
 // whose replicas lack the place.
-func (b shownSection) rowsOf(c shownColumn) []int {
-	rows := b.rows
-	for b.wraps && c.places[rows[len(rows)-1]] == nil {
+func (s shownSection) rowsOf(c shownColumn) []int {
+	rows := s.rows
+	for s.wraps && c.places[rows[len(rows)-1]] == nil {
 		rows = rows[:len(rows)-1]
 	}
 	return rows

@@ -33,20 +33,20 @@ func NewSequence(s *engine.Scenario, t engine.Trace, render func(templ.Component
 }
 
 // At returns the same as [New] does for a step and the step before it.
-func (q *Sequence) At(step int) *Diagram {
+func (s *Sequence) At(step int) *Diagram {
 	since := max(0, step-1)
 	// The scene of a model is flagged in place, so it cannot serve as an earlier scene.
-	if !q.scenario.FromFile() {
-		return New(q.scenario, q.trace, step, since)
+	if !s.scenario.FromFile() {
+		return New(s.scenario, s.trace, step, since)
 	}
-	if q.last != nil && q.lastStep == step-1 {
-		q.last = newSince(q.scenario, q.trace, step, since, q.last.Scene)
+	if s.last != nil && s.lastStep == step-1 {
+		s.last = newSince(s.scenario, s.trace, step, since, s.last.Scene)
 	} else {
-		q.last = New(q.scenario, q.trace, step, since)
+		s.last = New(s.scenario, s.trace, step, since)
 	}
-	q.lastStep = step
-	q.last.sequence = q
-	return q.last
+	s.lastStep = step
+	s.last.sequence = s
+	return s.last
 }
 
 // reusedTreePlace is like treePlace, but reuses the markup of a [Sequence] if the place has not changed.

@@ -11,8 +11,8 @@ import (
 const laptopPairWidth textwidth.Em = 80
 
 // FittingSpare returns the IDs in o.Spare whose places are in the row, if the diagram is rendered with o.
-func (s *Diagram) FittingSpare(o Options) (ids []string) {
-	t := newRenderer(s, o).newTable()
+func (d *Diagram) FittingSpare(o Options) (ids []string) {
+	t := newRenderer(d, o).newTable()
 	if t == nil {
 		return nil
 	}
@@ -26,8 +26,8 @@ func (s *Diagram) FittingSpare(o Options) (ids []string) {
 
 // RowWidth returns the value of data-width by which the style sheet decides whether the table's columns stand in one
 // row, if the diagram is rendered with o. It is "" if the diagram has no table of replicas.
-func (s *Diagram) RowWidth(o Options) string {
-	t := newRenderer(s, o).newShownTable()
+func (d *Diagram) RowWidth(o Options) string {
+	t := newRenderer(d, o).newShownTable()
 	if t == nil {
 		return ""
 	}

@@ -10,36 +10,36 @@ import (
 
 // findSubject returns the spot that the caption of a key event is about. It gets the only strong highlight of the
 // step. A spot without a place stands for a whole node. For a routine step, the result is the zero spot.
-func (s *Diagram) findSubject(key engine.KeyEvent) spot {
-	if key.Name == "" || key.NamesFailure && hasTrees(s.Scene) { // an opened file does not say which process is at fault
+func (d *Diagram) findSubject(key engine.KeyEvent) spot {
+	if key.Name == "" || key.NamesFailure && hasTrees(d.Scene) { // an opened file does not say which process is at fault
 		return spot{}
 	}
 	showsSubject := func(p scene.Place, at spot) bool {
 		return isNamed(p, at, key.Subject) || slices.Index(p.Cells, key.Subject) == 0
 	}
-	changesSubject := func(p scene.Place, at spot) bool { return showsSubject(p, at) && s.isNewAt(p, at) }
-	if s.Scene.Node(key.Subject).Key != "" {
+	changesSubject := func(p scene.Place, at spot) bool { return showsSubject(p, at) && d.isNewAt(p, at) }
+	if d.Scene.Node(key.Subject).Key != "" {
 		return spot{placeKey: placeKey{node: key.Subject}}
 	}
 	for _, matches := range []func(scene.Place, spot) bool{changesSubject, showsSubject} {
-		if at, ok := findSpot(s.Scene.Nodes, matches); ok {
+		if at, ok := findSpot(d.Scene.Nodes, matches); ok {
 			return at
 		}
 	}
-	node := s.Scene.Node(cmp.Or(key.Node, s.actor))
+	node := d.Scene.Node(cmp.Or(key.Node, d.actor))
 	whole := spot{placeKey: placeKey{node: node.Key}}
-	if was := s.before.Node(node.Key); was.Condition != node.Condition || was.Leads != node.Leads || was.Paused != node.Paused {
+	if was := d.before.Node(node.Key); was.Condition != node.Condition || was.Leads != node.Leads || was.Paused != node.Paused {
 		return whole
 	}
-	if at, ok := findSpot(append([]scene.Node{node}, s.Scene.Nodes...), s.isNewAt); ok {
+	if at, ok := findSpot(append([]scene.Node{node}, d.Scene.Nodes...), d.isNewAt); ok {
 		return at
 	}
 	return whole
 }
 
 // isNewAt reports whether the step has put something into a spot of p.
-func (s *Diagram) isNewAt(p scene.Place, at spot) bool {
-	old, _ := placeAt(s.before, at.placeKey)
+func (d *Diagram) isNewAt(p scene.Place, at spot) bool {
+	old, _ := placeAt(d.before, at.placeKey)
 	if at.isMark {
 		return at.index < len(old.Marks) && old.Marks[at.index].Label != p.Marks[at.index].Label
 	}

@@ -86,7 +86,7 @@ func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 	return v
 }
 
-func (v *survey) addRun(f *analysis.ExtendedRun) {
+func (s *survey) addRun(f *analysis.ExtendedRun) {
 	start := Sample(sceneAt(f.Trace, 0), scene.Scene{}, "")
 	columns := start.newColumns(start.replicasOf(start.initial))
 	shape := shapeKey(start.initial)
@@ -104,22 +104,22 @@ func (v *survey) addRun(f *analysis.ExtendedRun) {
 				continue // a step leaves most columns as they were
 			}
 			places := start.placesIn(drawing, c.Place)
-			v.extents[c.surveyKey()] = v.extents[c.surveyKey()].holding(c, places)
+			s.extents[c.surveyKey()] = s.extents[c.surveyKey()].holding(c, places)
 			if step <= f.Marks.Failure && !slices.EqualFunc(c.initial, places, showsSame) {
-				v.addChange(rowShape, c)
+				s.addChange(rowShape, c)
 			}
 			if c.isLog {
-				v.usedSlots[c.logKey()] = max(v.usedSlots[c.logKey()], countUsedSlots(places))
+				s.usedSlots[c.logKey()] = max(s.usedSlots[c.logKey()], countUsedSlots(places))
 			}
 		}
-		v.addStrips(drawing)
-		v.hasRemarks = v.hasRemarks || hasRemark(drawing)
-		if failures := flaggedSpots(drawing, scene.Harm); len(failures) > 0 && !slices.Contains(v.failed[shape], failures[0].place) {
-			v.failed[shape] = append(v.failed[shape], failures[0].place)
+		s.addStrips(drawing)
+		s.hasRemarks = s.hasRemarks || hasRemark(drawing)
+		if failures := flaggedSpots(drawing, scene.Harm); len(failures) > 0 && !slices.Contains(s.failed[shape], failures[0].place) {
+			s.failed[shape] = append(s.failed[shape], failures[0].place)
 		}
 	}
 	if f.Marks.Failure >= 0 {
-		v.addFailure(f, start)
+		s.addFailure(f, start)
 	}
 }
 
@@ -154,36 +154,36 @@ func measuresSame(a, b *scene.Place) bool {
 	return showsSame(*a, *b) && slices.EqualFunc(a.Items, b.Items, hasSameSigns)
 }
 
-func (v *survey) addChange(shape string, c *column) {
-	if v.changedUntilFailure[shape] == nil {
-		v.changedUntilFailure[shape] = map[string]bool{}
+func (s *survey) addChange(shape string, c *column) {
+	if s.changedUntilFailure[shape] == nil {
+		s.changedUntilFailure[shape] = map[string]bool{}
 	}
-	v.changedUntilFailure[shape][c.ID()] = true
+	s.changedUntilFailure[shape][c.ID()] = true
 }
 
-func (v *survey) addStrips(drawing scene.Scene) {
+func (s *survey) addStrips(drawing scene.Scene) {
 	for _, n := range drawing.Nodes {
 		if n.Size != scene.Outside {
 			continue
 		}
 		for _, p := range n.Places {
-			v.strips[stripKey(n, p)] = max(v.strips[stripKey(n, p)], stripWidth(p))
+			s.strips[stripKey(n, p)] = max(s.strips[stripKey(n, p)], stripWidth(p))
 		}
 	}
 }
 
-func (v *survey) addFailure(f *analysis.ExtendedRun, start *Diagram) {
+func (s *survey) addFailure(f *analysis.ExtendedRun, start *Diagram) {
 	drawing := sceneFlaggedByOutcome(f, f.Marks.Failure)
 	spots := slices.Concat(flaggedSpots(drawing, scene.Harm), flaggedSpots(drawing, scene.Cause))
 	shape := shapeKey(start.initial)
 	for _, at := range spots {
-		v.flagged[shape] = append(v.flagged[shape], at.place)
+		s.flagged[shape] = append(s.flagged[shape], at.place)
 		if !slices.Contains(start.replicas, at.node) {
 			continue
 		}
 		for _, key := range []string{shape, ""} {
-			if v.failing[key] == "" {
-				v.failing[key] = at.place
+			if s.failing[key] == "" {
+				s.failing[key] = at.place
 			}
 		}
 	}
@@ -231,9 +231,9 @@ const singleValueSuffix = "/single"
 
 // extentOf returns the width that a column needs in the presets. If no preset has the column in this shape, it uses
 // the extent of the same place as a single value or as a row of slots.
-func (v *survey) extentOf(c *column) extent {
+func (s *survey) extentOf(c *column) extent {
 	for _, key := range []string{c.surveyKey(), c.ID() + singleValueSuffix, c.ID()} {
-		if e, ok := v.extents[key]; ok {
+		if e, ok := s.extents[key]; ok {
 			return e
 		}
 	}

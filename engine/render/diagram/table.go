@@ -70,19 +70,19 @@ func declaredRowKeys(drawing scene.Scene) (keys []string) {
 }
 
 // replicasOf returns the nodes of a scene that the diagram draws as rows.
-func (s *Diagram) replicasOf(drawing scene.Scene) []scene.Node {
-	return slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return !slices.Contains(s.replicas, n.Key) })
+func (d *Diagram) replicasOf(drawing scene.Scene) []scene.Node {
+	return slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return !slices.Contains(d.replicas, n.Key) })
 }
 
 // newColumns returns the columns of some replicas, in the order of their places.
-func (s *Diagram) newColumns(nodes []scene.Node) (columns []*column) {
+func (d *Diagram) newColumns(nodes []scene.Node) (columns []*column) {
 	for _, n := range nodes {
 		next := len(columns) // a place that earlier replicas lack is inserted after the place before it
 		for _, p := range n.Places {
 			i := slices.IndexFunc(columns, func(c *column) bool { return replicas.LineUp(c.Place, p) })
 			if i < 0 {
 				i = next
-				columns = slices.Insert(columns, next, s.newColumn(nodes, p))
+				columns = slices.Insert(columns, next, d.newColumn(nodes, p))
 			}
 			next = i + 1
 		}
@@ -90,7 +90,7 @@ func (s *Diagram) newColumns(nodes []scene.Node) (columns []*column) {
 	return columns
 }
 
-func (s *Diagram) newColumn(nodes []scene.Node, first scene.Place) *column {
+func (d *Diagram) newColumn(nodes []scene.Node, first scene.Place) *column {
 	c := &column{Place: first}
 	for _, n := range nodes {
 		p := replicas.Counterpart(n, first)
@@ -100,7 +100,7 @@ func (s *Diagram) newColumn(nodes []scene.Node, first scene.Place) *column {
 			c.Placement = max(c.Placement, p.Placement)
 		}
 	}
-	c.initial = s.placesIn(s.initial, first)
+	c.initial = d.placesIn(d.initial, first)
 	if c.initial == nil { // the scene of step 0 lacks the place, for example because [Diagram.Cut] has added it
 		c.initial = []scene.Place{first}
 	}
@@ -114,8 +114,8 @@ func (s *Diagram) newColumn(nodes []scene.Node, first scene.Place) *column {
 }
 
 // placesIn returns the places of the replicas of a scene that line up with p.
-func (s *Diagram) placesIn(drawing scene.Scene, p scene.Place) (places []scene.Place) {
-	for _, key := range s.replicas {
+func (d *Diagram) placesIn(drawing scene.Scene, p scene.Place) (places []scene.Place) {
+	for _, key := range d.replicas {
 		if own := replicas.Counterpart(drawing.Node(key), p); own != nil {
 			places = append(places, *own)
 		}

@@ -20,42 +20,42 @@ type trip struct {
 const wholePlace = -1
 
 // findTrip returns the trip of a key event whose subject is known.
-func (s *Diagram) findTrip(key engine.KeyEvent, passages []engine.Passage) trip {
+func (d *Diagram) findTrip(key engine.KeyEvent, passages []engine.Passage) trip {
 	switch {
-	case s.subject == spot{} || hasTrees(s.Scene):
+	case d.subject == spot{} || hasTrees(d.Scene):
 		return trip{}
 	case key.DecidedBy != "":
-		decider := s.findEqualIn(findNamed(s.Scene, key.DecidedBy))
-		return trip{from: s.subject, to: decider, isCheck: true, isFirst: s.checksUnprompted(passages)}
+		decider := d.findEqualIn(findNamed(d.Scene, key.DecidedBy))
+		return trip{from: d.subject, to: decider, isCheck: true, isFirst: d.checksUnprompted(passages)}
 	case key.From != "":
-		return trip{from: findNamed(s.Scene, key.From), to: s.subject}
-	case s.subject.place == "":
-		return trip{from: s.findFormerLeader(), to: s.subject}
-	case s.subject.isMark:
-		return trip{to: s.subject}
+		return trip{from: findNamed(d.Scene, key.From), to: d.subject}
+	case d.subject.place == "":
+		return trip{from: d.findFormerLeader(), to: d.subject}
+	case d.subject.isMark:
+		return trip{to: d.subject}
 	}
-	p, _ := placeAt(s.Scene, s.subject.placeKey)
-	item := p.Items[s.subject.index]
-	if source := s.findSource(item); source != (spot{}) {
-		return trip{from: source, to: s.subject}
+	p, _ := placeAt(d.Scene, d.subject.placeKey)
+	item := p.Items[d.subject.index]
+	if source := d.findSource(item); source != (spot{}) {
+		return trip{from: source, to: d.subject}
 	}
-	if s.isRemovedAt(s.subject, item) {
-		return trip{from: s.subject}
+	if d.isRemovedAt(d.subject, item) {
+		return trip{from: d.subject}
 	}
-	return trip{to: s.subject}
+	return trip{to: d.subject}
 }
 
 // findEqualIn is for a subject that a check has sent to a place for the past, such as a command that was dropped as
 // a duplicate. If the check's spot is a whole place that has an item with the subject's text, it returns that item.
 // Otherwise it returns at.
-func (s *Diagram) findEqualIn(at spot) spot {
-	own, _ := placeAt(s.Scene, s.subject.placeKey)
-	isItem := !s.subject.isMark && 0 <= s.subject.index && s.subject.index < len(own.Items)
+func (d *Diagram) findEqualIn(at spot) spot {
+	own, _ := placeAt(d.Scene, d.subject.placeKey)
+	isItem := !d.subject.isMark && 0 <= d.subject.index && d.subject.index < len(own.Items)
 	if at.index != wholePlace || !isItem || !own.Recalls {
 		return at
 	}
-	text := own.Items[s.subject.index].Text
-	checked, _ := placeAt(s.Scene, at.placeKey)
+	text := own.Items[d.subject.index].Text
+	checked, _ := placeAt(d.Scene, at.placeKey)
 	if i := slices.IndexFunc(checked.Items, func(item scene.Item) bool { return item.Text == text }); i >= 0 {
 		at.index = i
 	}
@@ -65,9 +65,9 @@ func (s *Diagram) findEqualIn(at spot) spot {
 // checksUnprompted reports whether the subject's node makes its check on its own initiative: it takes the step, and
 // receives nothing that was sent earlier. A message that reaches it within the step is then a result of the check,
 // as when a node looks up an address and downloads from there.
-func (s *Diagram) checksUnprompted(passages []engine.Passage) bool {
-	isPrompt := func(p engine.Passage) bool { return p.Phase == engine.Received && p.Named().To == s.actor }
-	return s.subject.node == s.actor && !slices.ContainsFunc(passages, isPrompt)
+func (d *Diagram) checksUnprompted(passages []engine.Passage) bool {
+	isPrompt := func(p engine.Passage) bool { return p.Phase == engine.Received && p.Named().To == d.actor }
+	return d.subject.node == d.actor && !slices.ContainsFunc(passages, isPrompt)
 }
 
 // findNamed returns the spot that name refers to, or the zero spot. It tries the keys of nodes, then the first cell
@@ -102,21 +102,21 @@ func isNamed(p scene.Place, at spot, name string) bool {
 
 // findSource returns the spot that an item came from: the start of an arrow that leads to it, or else its position
 // in the earlier scene. It returns the zero spot if there is neither, or if the item stayed in the same place.
-func (s *Diagram) findSource(item scene.Item) spot {
-	for _, arrow := range s.Scene.Arrows {
+func (d *Diagram) findSource(item scene.Item) spot {
+	for _, arrow := range d.Scene.Arrows {
 		if item.ID != "" && arrow.To == item.ID {
-			return findNamed(s.Scene, arrow.From)
+			return findNamed(d.Scene, arrow.From)
 		}
 	}
 	for _, name := range []string{item.ID, item.From} {
-		was := findNamed(s.before, name)
+		was := findNamed(d.before, name)
 		if name == "" || was == (spot{}) {
 			continue
 		}
-		if was.placeKey == s.subject.placeKey {
+		if was.placeKey == d.subject.placeKey {
 			return spot{}
 		}
-		if p, ok := placeAt(s.before, was.placeKey); ok && p.Shape == scene.Queue {
+		if p, ok := placeAt(d.before, was.placeKey); ok && p.Shape == scene.Queue {
 			was.index = wholePlace // its items have moved up
 		}
 		return was
@@ -126,20 +126,20 @@ func (s *Diagram) findSource(item scene.Item) spot {
 
 // findFormerLeader returns the node that led before, if the subject is a node that has just become the leader.
 // Otherwise it returns the zero spot.
-func (s *Diagram) findFormerLeader() spot {
-	heir := s.subject.node
-	if !s.Scene.Node(heir).Leads || s.before.Node(heir).Leads {
+func (d *Diagram) findFormerLeader() spot {
+	heir := d.subject.node
+	if !d.Scene.Node(heir).Leads || d.before.Node(heir).Leads {
 		return spot{}
 	}
-	if i := slices.IndexFunc(s.before.Nodes, func(n scene.Node) bool { return n.Leads }); i >= 0 {
-		return spot{placeKey: placeKey{node: s.before.Nodes[i].Key}}
+	if i := slices.IndexFunc(d.before.Nodes, func(n scene.Node) bool { return n.Leads }); i >= 0 {
+		return spot{placeKey: placeKey{node: d.before.Nodes[i].Key}}
 	}
 	return spot{}
 }
 
 // isRemovedAt reports whether the step has emptied a slot, which now has item.
-func (s *Diagram) isRemovedAt(at spot, item scene.Item) bool {
-	old, _ := placeAt(s.before, at.placeKey)
+func (d *Diagram) isRemovedAt(at spot, item scene.Item) bool {
+	old, _ := placeAt(d.before, at.placeKey)
 	isGone := item.Look == scene.Absent || item.Look == scene.Deleted
 	if !isGone || at.index >= len(old.Items) {
 		return false

@@ -44,28 +44,28 @@ func runeWidth(r rune) Em {
 	return usual
 }
 
-// RoundUp rounds w up to a width for which stage.css has a container query. The result is at most
+// RoundUp rounds e up to a width for which stage.css has a container query. The result is at most
 // Widest.
-func (w Em) RoundUp() Em {
+func (e Em) RoundUp() Em {
 	step := 1
-	if w > 64 {
+	if e > 64 {
 		step = 4
-	} else if w > 12 {
+	} else if e > 12 {
 		step = 2
 	}
-	steps := (int(w+0.99) + step - 1) / step
+	steps := (int(e+0.99) + step - 1) / step
 	return min(Widest, max(5, Em(steps*step)))
 }
 
-func (w Em) breakpointClass(prefix string) string {
-	return prefix + strconv.Itoa(int(w.RoundUp()))
+func (e Em) breakpointClass(prefix string) string {
+	return prefix + strconv.Itoa(int(e.RoundUp()))
 }
 
-// From returns the CSS class that shows an element only if its container is at least w wide.
-func (w Em) From() string { return w.breakpointClass("from") }
+// From returns the CSS class that shows an element only if its container is at least e wide.
+func (e Em) From() string { return e.breakpointClass("from") }
 
-// Below returns the CSS class that shows an element only if its container is narrower than w.
-func (w Em) Below() string { return w.breakpointClass("below") }
+// Below returns the CSS class that shows an element only if its container is narrower than e.
+func (e Em) Below() string { return e.breakpointClass("below") }
 
 // Wrapped returns the smallest width at which the texts together take at most the given number of lines. Each
 // text begins on a new line.

@@ -79,8 +79,8 @@ func findShapes(drawing scene.Scene, key string) (found shapes) {
 }
 
 // label returns the heading for the values of [diagram.text]. own is the cell's label.
-func (d scenes) label(key, own string) string {
-	values := findShapes(d.now, key).values
+func (s scenes) label(key, own string) string {
+	values := findShapes(s.now, key).values
 	if len(values) != 1 {
 		return own
 	}
@@ -91,15 +91,15 @@ func (d scenes) label(key, own string) string {
 // text returns the words that the diagram shows for the cell with the given full key. said is the cell's own
 // wording, which is returned if no single shape stands for the cell. If the shape sums up several cells, said is
 // added in parentheses.
-func (d scenes) text(key, said string) string {
+func (s scenes) text(key, said string) string {
 	drawn := ""
-	switch found := findShapes(d.now, key); {
+	switch found := findShapes(s.now, key); {
 	case len(found.values) == 1:
 		drawn = withDetail(found.values[0].item().Text, said, found.values[0].isSummary())
 	case len(found.places) > 0:
 		drawn = queueText(found.places[0])
 	case len(found.slots) == 1:
-		drawn = d.slotText(found.slots[0], said)
+		drawn = s.slotText(found.slots[0], said)
 	case len(found.marks) == 1:
 		drawn = markNumber(found.marks[0])
 	}
@@ -139,14 +139,14 @@ func markNumber(m scene.Mark) string {
 }
 
 // slotText returns the line of a slot that has its value. The other line is its name, or a remark.
-func (d scenes) slotText(at spot, said string) string {
+func (s scenes) slotText(at spot, said string) string {
 	item := at.item()
-	initial := d.initial.Node(at.node).Place(at.place.Title)
+	initial := s.initial.Node(at.node).Place(at.place.Title)
 	switch {
 	case item.Sub == said:
 		return said
 	case isLog(initial):
-		return d.entryText(at)
+		return s.entryText(at)
 	case strings.HasPrefix(said, item.Text+" ") || said == item.Text:
 		return said
 	case namesSlot(item.Text, initial, at.index):
@@ -180,9 +180,9 @@ func isLog(p scene.Place) bool {
 // entryText returns the status of a log entry, such as "committed" or "applied". If the replicas have different
 // entries at that index, it returns the entry's content instead. An entry that no replica has is shown as empty,
 // not as missing.
-func (d scenes) entryText(at spot) string {
+func (s scenes) entryText(at spot) string {
 	var held []scene.Item
-	for _, node := range d.now.Nodes {
+	for _, node := range s.now.Nodes {
 		if log := node.Place(at.place.Title).Items; at.index < len(log) && log[at.index].Look != scene.Absent {
 			held = append(held, log[at.index])
 		}

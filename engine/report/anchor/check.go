@@ -40,15 +40,15 @@ type overloadSet struct {
 	members           []member
 }
 
-func (u overloadSet) qualifiedName() string {
-	return member{class: u.class, name: u.name}.qualifiedName()
+func (s overloadSet) qualifiedName() string {
+	return member{class: s.class, name: s.name}.qualifiedName()
 }
 
 // hash returns a hash that ignores comments, white space, leading annotations
 // and the name.
-func (u overloadSet) hash() string {
+func (s overloadSet) hash() string {
 	sum := sha256.New()
-	for _, m := range u.members {
+	for _, m := range s.members {
 		sum.Write([]byte(m.hashTokens(false)))
 	}
 	return hex.EncodeToString(sum.Sum(nil)[:8])

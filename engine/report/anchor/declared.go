@@ -56,125 +56,125 @@ type javaParser struct {
 	members []member
 }
 
-func (d *javaParser) tokenAt(i int) token {
-	if i < len(d.all) {
-		return d.all[i]
+func (p *javaParser) tokenAt(i int) token {
+	if i < len(p.all) {
+		return p.all[i]
 	}
 	return token{}
 }
 
 // parseTypeBody reads declarations through the bracket that closes the type.
-func (d *javaParser) parseTypeBody(i int, class string) (end int) {
-	for i < len(d.all) {
+func (p *javaParser) parseTypeBody(i int, class string) (end int) {
+	for i < len(p.all) {
 		switch {
-		case d.tokenAt(i).is("}"):
+		case p.tokenAt(i).is("}"):
 			return i + 1
-		case d.tokenAt(i).is(";"):
+		case p.tokenAt(i).is(";"):
 			i++
-		case d.tokenAt(i).is("{"):
-			i = skipBrackets(d.all, i)
-		case d.isAnnotationAt(i):
-			i = d.skipAnnotation(i)
-		case class == "" && (d.tokenAt(i).is("package") || d.tokenAt(i).is("import")):
-			i = d.skipPastSemicolon(i)
+		case p.tokenAt(i).is("{"):
+			i = skipBrackets(p.all, i)
+		case p.isAnnotationAt(i):
+			i = p.skipAnnotation(i)
+		case class == "" && (p.tokenAt(i).is("package") || p.tokenAt(i).is("import")):
+			i = p.skipPastSemicolon(i)
 		default:
-			i = d.parseDeclaration(i, class)
+			i = p.parseDeclaration(i, class)
 		}
 	}
 	return i
 }
 
-func (d *javaParser) isAnnotationAt(i int) bool {
-	return d.tokenAt(i).is("@") && !d.tokenAt(i+1).is("interface")
+func (p *javaParser) isAnnotationAt(i int) bool {
+	return p.tokenAt(i).is("@") && !p.tokenAt(i+1).is("interface")
 }
 
 // skipAnnotation returns the index after @Name or @a.b.Name(…).
-func (d *javaParser) skipAnnotation(i int) int {
-	for i += 2; d.tokenAt(i).is(".") && d.tokenAt(i+1).kind == word; {
+func (p *javaParser) skipAnnotation(i int) int {
+	for i += 2; p.tokenAt(i).is(".") && p.tokenAt(i+1).kind == word; {
 		i += 2
 	}
-	if d.tokenAt(i).is("(") {
-		return skipBrackets(d.all, i)
+	if p.tokenAt(i).is("(") {
+		return skipBrackets(p.all, i)
 	}
 	return i
 }
 
 // parseDeclaration parses the declaration that begins at from, and returns the
 // index after it.
-func (d *javaParser) parseDeclaration(from int, class string) int {
-	for i := from; i < len(d.all); {
-		switch t := d.tokenAt(i); {
-		case d.isAnnotationAt(i):
-			i = d.skipAnnotation(i)
-		case d.isTypeKeywordAt(i):
-			return d.parseType(from, i, class)
+func (p *javaParser) parseDeclaration(from int, class string) int {
+	for i := from; i < len(p.all); {
+		switch t := p.tokenAt(i); {
+		case p.isAnnotationAt(i):
+			i = p.skipAnnotation(i)
+		case p.isTypeKeywordAt(i):
+			return p.parseType(from, i, class)
 		case t.is("("):
-			return d.parseMethod(from, i, class)
+			return p.parseMethod(from, i, class)
 		case t.is("="), t.is(","), t.is(";"):
-			return d.parseFields(from, class)
-		case t.is("{") && i > from && d.tokenAt(i-1).is(simpleClassName(class)): // a record's compact constructor
-			return d.addMember(member{class: class, name: simpleClassName(class)}, from, i-1, skipBrackets(d.all, i))
+			return p.parseFields(from, class)
+		case t.is("{") && i > from && p.tokenAt(i-1).is(simpleClassName(class)): // a record's compact constructor
+			return p.addMember(member{class: class, name: simpleClassName(class)}, from, i-1, skipBrackets(p.all, i))
 		case t.is("{"), t.is("}"):
-			return max(skipBrackets(d.all, i), i+1)
+			return max(skipBrackets(p.all, i), i+1)
 		case t.is("<"):
-			i = d.skipTypeParameters(i)
+			i = p.skipTypeParameters(i)
 		default:
 			i++
 		}
 	}
-	return len(d.all)
+	return len(p.all)
 }
 
 // isTypeKeywordAt reports whether token i begins the declaration of a class, an
 // interface, an enum or a record.
-func (d *javaParser) isTypeKeywordAt(i int) bool {
-	switch t := d.tokenAt(i); {
-	case !d.tokenAt(i + 1).isIdentifier():
+func (p *javaParser) isTypeKeywordAt(i int) bool {
+	switch t := p.tokenAt(i); {
+	case !p.tokenAt(i + 1).isIdentifier():
 		return false
 	case t.is("class"), t.is("interface"), t.is("enum"):
 		return true
 	case t.is("record"):
-		return d.tokenAt(i+2).is("(") || d.tokenAt(i+2).is("<")
+		return p.tokenAt(i+2).is("(") || p.tokenAt(i+2).is("<")
 	}
 	return false
 }
 
 // parseType records the head of a type as one declaration, and then parses its
 // body.
-func (d *javaParser) parseType(from, i int, class string) int {
-	name := d.tokenAt(i + 1).text
+func (p *javaParser) parseType(from, i int, class string) int {
+	name := p.tokenAt(i + 1).text
 	open := i + 2
-	for open < len(d.all) && !d.tokenAt(open).is("{") {
-		if d.tokenAt(open).is("(") || d.isAnnotationAt(open) {
-			open = max(open+1, d.skipAnnotationOrBrackets(open))
+	for open < len(p.all) && !p.tokenAt(open).is("{") {
+		if p.tokenAt(open).is("(") || p.isAnnotationAt(open) {
+			open = max(open+1, p.skipAnnotationOrBrackets(open))
 			continue
 		}
 		open++
 	}
-	d.addMember(member{class: class, name: name}, from, i+1, min(open, len(d.all)))
+	p.addMember(member{class: class, name: name}, from, i+1, min(open, len(p.all)))
 	inner := member{class: class, name: name}.qualifiedName()
-	if d.tokenAt(i).is("enum") {
-		return d.parseTypeBody(d.parseEnumConstants(open+1, inner), inner)
+	if p.tokenAt(i).is("enum") {
+		return p.parseTypeBody(p.parseEnumConstants(open+1, inner), inner)
 	}
-	return d.parseTypeBody(open+1, inner)
+	return p.parseTypeBody(open+1, inner)
 }
 
-func (d *javaParser) skipAnnotationOrBrackets(i int) int {
-	if d.isAnnotationAt(i) {
-		return d.skipAnnotation(i)
+func (p *javaParser) skipAnnotationOrBrackets(i int) int {
+	if p.isAnnotationAt(i) {
+		return p.skipAnnotation(i)
 	}
-	return skipBrackets(d.all, i)
+	return skipBrackets(p.all, i)
 }
 
 // parseEnumConstants parses the constants of an enum. A constant with a body of
 // its own counts as a type within the enum.
-func (d *javaParser) parseEnumConstants(i int, enum string) int {
-	for i < len(d.all) && !d.tokenAt(i).is("}") && !d.tokenAt(i).is(";") {
+func (p *javaParser) parseEnumConstants(i int, enum string) int {
+	for i < len(p.all) && !p.tokenAt(i).is("}") && !p.tokenAt(i).is(";") {
 		switch {
-		case d.isAnnotationAt(i), d.tokenAt(i).is("("):
-			i = d.skipAnnotationOrBrackets(i)
-		case d.tokenAt(i).is("{"):
-			i = d.parseTypeBody(i+1, enum+"."+d.enumConstantName(i))
+		case p.isAnnotationAt(i), p.tokenAt(i).is("("):
+			i = p.skipAnnotationOrBrackets(i)
+		case p.tokenAt(i).is("{"):
+			i = p.parseTypeBody(i+1, enum+"."+p.enumConstantName(i))
 		default:
 			i++
 		}
@@ -183,10 +183,10 @@ func (d *javaParser) parseEnumConstants(i int, enum string) int {
 }
 
 // enumConstantName returns the name of the constant whose body begins at open.
-func (d *javaParser) enumConstantName(open int) string {
+func (p *javaParser) enumConstantName(open int) string {
 	depth := 0
 	for i := open - 1; i >= 0; i-- {
-		switch t := d.tokenAt(i); {
+		switch t := p.tokenAt(i); {
 		case t.is(")"), t.is("}"):
 			depth++
 		case t.is("("), t.is("{"):
@@ -199,33 +199,33 @@ func (d *javaParser) enumConstantName(open int) string {
 }
 
 // parseMethod parses a method or a constructor whose parameters begin at open.
-func (d *javaParser) parseMethod(from, open int, class string) int {
-	shut := skipBrackets(d.all, open)
+func (p *javaParser) parseMethod(from, open int, class string) int {
+	shut := skipBrackets(p.all, open)
 	end := shut
-	for end < len(d.all) && !d.tokenAt(end).is("{") && !d.tokenAt(end).is(";") && !d.tokenAt(end).is("default") {
+	for end < len(p.all) && !p.tokenAt(end).is("{") && !p.tokenAt(end).is(";") && !p.tokenAt(end).is("default") {
 		end++
 	}
-	if d.tokenAt(end).is("{") {
-		end = skipBrackets(d.all, end)
+	if p.tokenAt(end).is("{") {
+		end = skipBrackets(p.all, end)
 	} else {
-		end = d.skipPastSemicolon(end)
+		end = p.skipPastSemicolon(end)
 	}
-	types := d.parameterTypes(open+1, shut-1)
-	return d.addMember(member{class: class, name: d.tokenAt(open - 1).text, types: types}, from, open-1, end)
+	types := p.parameterTypes(open+1, shut-1)
+	return p.addMember(member{class: class, name: p.tokenAt(open - 1).text, types: types}, from, open-1, end)
 }
 
 // parameterTypes returns the types of the parameters between two indexes. The
 // result is never nil.
-func (d *javaParser) parameterTypes(i, end int) []string {
+func (p *javaParser) parameterTypes(i, end int) []string {
 	types := []string{}
 	var words []string
 	for i < end {
-		switch t := d.tokenAt(i); {
-		case d.isAnnotationAt(i):
-			i = d.skipAnnotation(i)
+		switch t := p.tokenAt(i); {
+		case p.isAnnotationAt(i):
+			i = p.skipAnnotation(i)
 			continue
 		case t.is("<"):
-			i = d.skipTypeParameters(i)
+			i = p.skipTypeParameters(i)
 			continue
 		case t.is(","):
 			types = append(types, parameterType(words))
@@ -253,9 +253,9 @@ func parameterType(words []string) string {
 
 // skipTypeParameters returns the index after the bracket that closes a list of
 // type parameters.
-func (d *javaParser) skipTypeParameters(i int) int {
-	for depth := 0; i < len(d.all); i++ {
-		switch t := d.tokenAt(i); {
+func (p *javaParser) skipTypeParameters(i int) int {
+	for depth := 0; i < len(p.all); i++ {
+		switch t := p.tokenAt(i); {
 		case t.is("<"):
 			depth++
 		case t.is(">"):
@@ -272,19 +272,19 @@ func (d *javaParser) skipTypeParameters(i int) int {
 
 // parseFields parses the fields of one declaration. Each of them gets the whole
 // declaration as its text.
-func (d *javaParser) parseFields(from int, class string) int {
-	end := d.skipPastSemicolon(from)
+func (p *javaParser) parseFields(from int, class string) int {
+	end := p.skipPastSemicolon(from)
 	value := false // the tokens belong to a field's initializer
 	for i := from; i < end; i++ {
-		switch t := d.tokenAt(i); {
+		switch t := p.tokenAt(i); {
 		case t.is("("), t.is("{"), t.is("["):
-			i = skipBrackets(d.all, i) - 1
+			i = skipBrackets(p.all, i) - 1
 		case t.is("<") && !value:
-			i = d.skipTypeParameters(i) - 1
-		case !value && d.tokenAt(i+1).is("="), !value && d.tokenAt(i+1).is(","), !value && i+1 == end-1 && t.isIdentifier():
-			value = d.tokenAt(i + 1).is("=")
-			d.addMember(member{class: class, name: t.text, field: true}, from, i, end)
-		case t.is(",") && d.isFieldName(i+1):
+			i = p.skipTypeParameters(i) - 1
+		case !value && p.tokenAt(i+1).is("="), !value && p.tokenAt(i+1).is(","), !value && i+1 == end-1 && t.isIdentifier():
+			value = p.tokenAt(i + 1).is("=")
+			p.addMember(member{class: class, name: t.text, field: true}, from, i, end)
+		case t.is(",") && p.isFieldName(i+1):
 			value = false
 		}
 	}
@@ -292,31 +292,31 @@ func (d *javaParser) parseFields(from int, class string) int {
 }
 
 // isFieldName reports whether token i looks like a name in a list of fields, such as b in "int a = 1, b;".
-func (d *javaParser) isFieldName(i int) bool {
-	if !d.tokenAt(i).isIdentifier() {
+func (p *javaParser) isFieldName(i int) bool {
+	if !p.tokenAt(i).isIdentifier() {
 		return false
 	}
-	next := d.tokenAt(i + 1)
+	next := p.tokenAt(i + 1)
 	return next.is("=") || next.is(",") || next.is(";")
 }
 
 // skipPastSemicolon returns the index after the next semicolon outside of
 // brackets.
-func (d *javaParser) skipPastSemicolon(i int) int {
-	for i < len(d.all) && !d.tokenAt(i).is(";") {
-		if d.tokenAt(i).is("(") || d.tokenAt(i).is("{") || d.tokenAt(i).is("[") {
-			i = skipBrackets(d.all, i)
+func (p *javaParser) skipPastSemicolon(i int) int {
+	for i < len(p.all) && !p.tokenAt(i).is(";") {
+		if p.tokenAt(i).is("(") || p.tokenAt(i).is("{") || p.tokenAt(i).is("[") {
+			i = skipBrackets(p.all, i)
 			continue
 		}
 		i++
 	}
-	return min(i+1, len(d.all))
+	return min(i+1, len(p.all))
 }
 
-func (d *javaParser) addMember(m member, from, name, end int) int {
-	m.tokens = d.all[from:end]
+func (p *javaParser) addMember(m member, from, name, end int) int {
+	m.tokens = p.all[from:end]
 	m.at = name - from
-	d.members = append(d.members, m)
+	p.members = append(p.members, m)
 	return end
 }
 

@@ -63,8 +63,8 @@ func (t *Tree) findByName(a Anchor) (overloadSet, error) {
 	return overloadSet{}, fmt.Errorf("%s %s: no place has this name", a.Repository, a.Name)
 }
 
-func (u overloadSet) logStatements() (all []logStatement) {
-	for _, m := range u.members {
+func (s overloadSet) logStatements() (all []logStatement) {
+	for _, m := range s.members {
 		all = append(all, m.logStatements()...)
 	}
 	return all

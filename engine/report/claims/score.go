@@ -36,18 +36,18 @@ func (r Row) Open() bool {
 }
 
 // String returns a summary such as "44 confirmed, 6 are context".
-func (t Score) String() string {
-	says := fmt.Sprintf("%d confirmed", t.Met)
-	if t.Unmet > 0 {
-		says += fmt.Sprintf(", %d not confirmed", t.Unmet)
+func (s Score) String() string {
+	says := fmt.Sprintf("%d confirmed", s.Met)
+	if s.Unmet > 0 {
+		says += fmt.Sprintf(", %d not confirmed", s.Unmet)
 	}
-	if t.Open > 0 {
-		says += fmt.Sprintf(", %d not finished", t.Open)
+	if s.Open > 0 {
+		says += fmt.Sprintf(", %d not finished", s.Open)
 	}
-	if t.Context == 1 {
+	if s.Context == 1 {
 		return says + ", 1 is context"
-	} else if t.Context > 0 {
-		says += fmt.Sprintf(", %d are context", t.Context)
+	} else if s.Context > 0 {
+		says += fmt.Sprintf(", %d are context", s.Context)
 	}
 	return says
 }

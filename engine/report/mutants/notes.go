@@ -36,11 +36,11 @@ type Setup struct {
 }
 
 // coversAction reports whether an action's mutants are searched in a setup.
-func (u Setup) coversAction(action string) bool {
-	if len(u.Actions) > 0 {
-		return slices.Contains(u.Actions, action)
+func (s Setup) coversAction(action string) bool {
+	if len(s.Actions) > 0 {
+		return slices.Contains(s.Actions, action)
 	}
-	return slices.ContainsFunc(u.Machine().Events(), func(e engine.EventInfo) bool { return e.Action == action && e.Absent == "" })
+	return slices.ContainsFunc(s.Machine().Events(), func(e engine.EventInfo) bool { return e.Action == action && e.Absent == "" })
 }
 
 // Why holds the recorded reason why something goes unnoticed.

@@ -47,8 +47,8 @@ type questionRun struct {
 // buildQuestion parses the offered answers, and finds the right one by playing the commands. For
 // each wrong answer it looks for a run in which that would be right. It is an error unless exactly
 // one is right.
-func (a questionRun) buildQuestion(text string, offers []string) (*Question, error) {
-	right, err := a.playForOutcome(a.before.Setup, a.commands, "")
+func (r questionRun) buildQuestion(text string, offers []string) (*Question, error) {
+	right, err := r.playForOutcome(r.before.Setup, r.commands, "")
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func (a questionRun) buildQuestion(text string, offers []string) (*Question, err
 	}
 	q := &Question{Text: text}
 	rights := 0
-	others := a.outcomesOfOtherRuns()
+	others := r.outcomesOfOtherRuns()
 	for _, line := range offers {
 		o := parseOfferedAnswer(line)
 		c := Choice{Key: o.key, Text: o.text, Why: o.why}
@@ -76,7 +76,7 @@ func (a questionRun) buildQuestion(text string, offers []string) (*Question, err
 				}
 			}
 		case o.rightIn != "-": // with "-", the author says that no run makes this answer right
-			if c.Where, c.At, err = a.findRunWhereRight(o); err != nil {
+			if c.Where, c.At, err = r.findRunWhereRight(o); err != nil {
 				return nil, err
 			}
 		}
@@ -88,8 +88,8 @@ func (a questionRun) buildQuestion(text string, offers []string) (*Question, err
 	if rights > 1 {
 		return nil, fmt.Errorf("%d answers are right: the model says %s, so leave one of them", rights, engine.Quote(right.Text))
 	}
-	if a.inspection.Command == "show" {
-		q.Cells = partFromScene(a.scenario, a.before).matchingCellKeys(a.inspection.Args)
+	if r.inspection.Command == "show" {
+		q.Cells = partFromScene(r.scenario, r.before).matchingCellKeys(r.inspection.Args)
 	}
 	return q, nil
 }
@@ -142,13 +142,13 @@ func shortHash(text string) string {
 
 // findRunWhereRight plays the run in which the story says that an answer would be right. It returns
 // a phrase that names that run, and its address. It is an error if the run has another outcome.
-func (a questionRun) findRunWhereRight(o offeredAnswer) (where string, at address.Address, err error) {
-	scene, err := a.scenario.Look(o.rightIn + "; " + a.inspection.Call())
+func (r questionRun) findRunWhereRight(o offeredAnswer) (where string, at address.Address, err error) {
+	scene, err := r.scenario.Look(o.rightIn + "; " + r.inspection.Call())
 	if err != nil {
 		return "", at, err
 	}
-	p := partFromScene(a.scenario, scene)
-	if got := a.outcomeFromOutput(p, scene.Output); !o.matchesOutcome(got) {
+	p := partFromScene(r.scenario, scene)
+	if got := r.outcomeFromOutput(p, scene.Output); !o.matchesOutcome(got) {
 		value := engine.Quote(o.value)
 		run := engine.Quote(o.rightIn)
 		return "", at, fmt.Errorf("%s is not the outcome of %s: that is %s", value, run, engine.Quote(got.Text))
@@ -159,51 +159,51 @@ func (a questionRun) findRunWhereRight(o offeredAnswer) (where string, at addres
 
 // outcomesOfOtherRuns returns the outcomes of the same steps with other versions, and of each
 // possible event in place of those steps. It skips a run in which the inspection command fails.
-func (a questionRun) outcomesOfOtherRuns() []outcome {
+func (r questionRun) outcomesOfOtherRuns() []outcome {
 	var all []outcome
 	try := func(u engine.Setup, moves []string, where string) {
-		if c, err := a.playForOutcome(u, moves, where); err == nil {
+		if c, err := r.playForOutcome(u, moves, where); err == nil {
 			all = append(all, c)
 		}
 	}
-	for _, u := range setupsWithOtherVersions(a.scenario, a.before.Setup) {
-		try(u, a.commands, "with "+describeOtherSetup(u, a.before.Setup))
+	for _, u := range setupsWithOtherVersions(r.scenario, r.before.Setup) {
+		try(u, r.commands, "with "+describeOtherSetup(u, r.before.Setup))
 	}
-	p := partFromScene(a.scenario, a.before)
+	p := partFromScene(r.scenario, r.before)
 	can, _ := p.trace.Next(p.At.Step)
 	for _, c := range can {
-		try(a.before.Setup, []string{"run " + c.Event.Code}, "if "+c.Words.Sentence+" instead")
+		try(r.before.Setup, []string{"run " + c.Event.Code}, "if "+c.Words.Sentence+" instead")
 	}
 	return all
 }
 
 // playForOutcome plays the given commands in a setup, from the step of the question, and returns
 // what the inspection command then prints. where names that run for the reader.
-func (a questionRun) playForOutcome(u engine.Setup, moves []string, where string) (outcome, error) {
+func (r questionRun) playForOutcome(u engine.Setup, moves []string, where string) (outcome, error) {
 	calls := []string{"setup " + u.Words()}
-	if len(a.before.Schedule) > 0 {
-		calls = append(calls, "run "+a.scenario.Codes(a.before.Schedule), fmt.Sprintf("run at %d", a.before.Step))
+	if len(r.before.Schedule) > 0 {
+		calls = append(calls, "run "+r.scenario.Codes(r.before.Schedule), fmt.Sprintf("run at %d", r.before.Step))
 	}
-	calls = append(append(calls, moves...), a.inspection.Call())
-	scene, err := a.scenario.Look(strings.Join(calls, "; "))
+	calls = append(append(calls, moves...), r.inspection.Call())
+	scene, err := r.scenario.Look(strings.Join(calls, "; "))
 	if err != nil {
 		return outcome{}, err
 	}
-	got := a.outcomeFromOutput(partFromScene(a.scenario, scene), scene.Output)
+	got := r.outcomeFromOutput(partFromScene(r.scenario, scene), scene.Output)
 	got.Where = where
 	return got, nil
 }
 
 // outcomeFromOutput converts the output of the inspection command in the state of p to an outcome.
-func (a questionRun) outcomeFromOutput(p Part, output string) outcome {
-	if a.inspection.Command == "show" {
-		keys := p.matchingCellKeys(a.inspection.Args)
+func (r questionRun) outcomeFromOutput(p Part, output string) outcome {
+	if r.inspection.Command == "show" {
+		keys := p.matchingCellKeys(r.inspection.Args)
 		return outcome{
 			Choice: Choice{Text: joinCellValues(p, keys, cellValueInWords), At: p.At},
 			values: joinCellValues(p, keys, func(c engine.Cell) string { return c.Value }),
 		}
 	}
-	text := a.outputAsAnswer(output)
+	text := r.outputAsAnswer(output)
 	return outcome{Choice{Text: text, At: p.At}, text}
 }
 
@@ -218,9 +218,9 @@ func cellValueInWords(c engine.Cell) string {
 
 // outputAsAnswer returns the output of the inspection command on one line, without the name of the
 // event, property or component that was asked about.
-func (a questionRun) outputAsAnswer(output string) string {
-	if args := strings.Fields(a.inspection.Args); len(args) == 1 {
-		switch a.inspection.Command {
+func (r questionRun) outputAsAnswer(output string) string {
+	if args := strings.Fields(r.inspection.Args); len(args) == 1 {
+		switch r.inspection.Command {
 		case "can":
 			_, output, _ = strings.Cut(output, " ")
 			output = strings.NewReplacer("cannot happen: ", "no: ", "can happen: ", "yes: ").Replace(output)

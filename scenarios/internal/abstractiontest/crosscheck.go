@@ -64,13 +64,13 @@ type checker[S comparable] struct {
 	properties      []engine.PropertyStatus
 }
 
-func (k checker[S]) checkAllStates(start S) error {
-	space := k.Model.Space(start, engine.Limits{})
+func (c checker[S]) checkAllStates(start S) error {
+	space := c.Model.Space(start, engine.Limits{})
 	defer space.Free()
 	worker := space.Worker()
 	for n := 0; n < space.Len(); n++ {
 		s := space.State(n).(S)
-		if err := k.checkState(s, k.model.Moves(s)); err != nil {
+		if err := c.checkState(s, c.model.Moves(s)); err != nil {
 			return err
 		}
 		worker.Expand(n, n+1)
@@ -81,11 +81,11 @@ func (k checker[S]) checkAllStates(start S) error {
 
 // checkRun checks one random run. It gives each action a random weight, so that in some runs an action is rarely
 // taken.
-func (k checker[S]) checkRun(random *rand.Rand, s S) error {
+func (c checker[S]) checkRun(random *rand.Rand, s S) error {
 	weights := map[string]float64{}
 	for range maxRunLength {
-		moves := k.model.Moves(s)
-		if err := k.checkState(s, moves); err != nil || len(moves) == 0 {
+		moves := c.model.Moves(s)
+		if err := c.checkState(s, moves); err != nil || len(moves) == 0 {
 			return err
 		}
 		soonest := 0.0
@@ -102,27 +102,27 @@ func (k checker[S]) checkRun(random *rand.Rand, s S) error {
 	return nil
 }
 
-func (k checker[S]) checkState(s S, moves []Move[S]) error {
-	images := k.Images(s)
-	for i, p := range k.properties {
-		failsIn := func(image S) bool { return k.abstract.fails(image, i) }
-		if p.Kind != engine.KindReachable && k.model.fails(s, i) && !slices.ContainsFunc(images, failsIn) {
+func (c checker[S]) checkState(s S, moves []Move[S]) error {
+	images := c.Images(s)
+	for i, p := range c.properties {
+		failsIn := func(image S) bool { return c.abstract.fails(image, i) }
+		if p.Kind != engine.KindReachable && c.model.fails(s, i) && !slices.ContainsFunc(images, failsIn) {
 			return fmt.Errorf("%w of %s in %+v", ErrHidesViolation, p.Property, s)
 		}
 	}
 	abstractMoves := make([][]Move[S], len(images))
 	for i, image := range images {
-		abstractMoves[i] = k.abstract.Moves(image)
+		abstractMoves[i] = c.abstract.Moves(image)
 		for _, m := range abstractMoves[i] {
-			if m.Fair && !k.Justifies(s, moves, m) {
+			if m.Fair && !c.Justifies(s, moves, m) {
 				return fmt.Errorf("%w: %s in %+v", ErrExtraFairness, m.Code, s)
 			}
 		}
 	}
 	for _, m := range moves {
-		mayTakeTwo := k.MayTakeTwo != nil && k.MayTakeTwo(s, m)
-		for i, target := range k.Images(m.To) {
-			if target != images[i] && !k.reaches(abstractMoves[i], target, mayTakeTwo) {
+		mayTakeTwo := c.MayTakeTwo != nil && c.MayTakeTwo(s, m)
+		for i, target := range c.Images(m.To) {
+			if target != images[i] && !c.reaches(abstractMoves[i], target, mayTakeTwo) {
 				return fmt.Errorf("%w: %s in %+v", ErrCannotFollow, m.Code, s)
 			}
 		}
@@ -131,9 +131,9 @@ func (k checker[S]) checkState(s S, moves []Move[S]) error {
 }
 
 // reaches reports whether one of the abstract moves leads to target. With mayTakeTwo, a second move may follow it.
-func (k checker[S]) reaches(moves []Move[S], target S, mayTakeTwo bool) bool {
+func (c checker[S]) reaches(moves []Move[S], target S, mayTakeTwo bool) bool {
 	return slices.ContainsFunc(moves, func(m Move[S]) bool { return m.To == target }) ||
-		mayTakeTwo && slices.ContainsFunc(moves, func(m Move[S]) bool { return k.reaches(k.abstract.Moves(m.To), target, false) })
+		mayTakeTwo && slices.ContainsFunc(moves, func(m Move[S]) bool { return c.reaches(c.abstract.Moves(m.To), target, false) })
 }
 
 // A Stepper lists the moves of a machine as a search sees them, which is through the model's filter.

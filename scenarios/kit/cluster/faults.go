@@ -100,7 +100,7 @@ const (
 	carrying                 = withinBound << faultKinds // a bit for each link that has a message
 )
 
-func (c *builder[N, M, G]) filterFacts(s *State[N, M, G]) (facts engine.Facts) {
+func (b *builder[N, M, G]) filterFacts(s *State[N, M, G]) (facts engine.Facts) {
 	for i, down := range s.down[:s.size] {
 		if down {
 			facts |= stopped << i
@@ -109,7 +109,7 @@ func (c *builder[N, M, G]) filterFacts(s *State[N, M, G]) (facts engine.Facts) {
 		}
 	}
 	for f, used := range s.used {
-		if used < c.bounds[f] {
+		if used < b.bounds[f] {
 			facts |= withinBound << f
 		}
 	}
@@ -122,46 +122,46 @@ func (c *builder[N, M, G]) filterFacts(s *State[N, M, G]) (facts engine.Facts) {
 
 // factsNeededBy returns the facts that an event needs. An action that the author has added to the result of
 // [Spec.Model] needs no facts.
-func (c *builder[N, M, G]) factsNeededBy(action string, at engine.At) engine.Facts {
-	if needs := c.needs[action]; needs != nil {
+func (b *builder[N, M, G]) factsNeededBy(action string, at engine.At) engine.Facts {
+	if needs := b.needs[action]; needs != nil {
 		return needs(at)
 	}
 	return 0
 }
 
-func (c *builder[N, M, G]) addCrashes() {
-	if !c.bounds.has(crashes) {
+func (b *builder[N, M, G]) addCrashes() {
+	if !b.bounds.has(crashes) {
 		return
 	}
-	each := engine.Each(c.Nodes)
-	absent := func(at engine.At) string { return cmp.Or(c.missingNodeReason(at[0]), c.bounds.absenceReason(crashes)) }
-	c.addAction(engine.Action[State[N, M, G]]{
+	each := engine.Each(b.Nodes)
+	absent := func(at engine.At) string { return cmp.Or(b.missingNodeReason(at[0]), b.bounds.absenceReason(crashes)) }
+	b.addAction(engine.Action[State[N, M, G]]{
 		Name: "crash", Key: "x", Label: "{0} crashes", Each: each, Group: engine.GroupEnvironment, Sign: engine.Fault, Absent: absent,
 		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
 			if s.down[at[0]] {
 				return engine.Because(isDown)
 			}
-			return c.requireBound(s, crashes)
+			return b.requireBound(s, crashes)
 		},
-	}, c.crash, func(at engine.At) engine.Facts { return running<<at[0] | withinBound<<crashes })
-	c.addAction(engine.Action[State[N, M, G]]{
+	}, b.crash, func(at engine.At) engine.Facts { return running<<at[0] | withinBound<<crashes })
+	b.addAction(engine.Action[State[N, M, G]]{
 		Name: "restart", Key: "r", Label: "{0} restarts", Each: each, Group: engine.GroupEnvironment, Fair: true, Absent: absent,
 		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
 			return kit.Require(s.down[at[0]], "it is running")
 		},
-	}, c.restart, func(at engine.At) engine.Facts { return stopped << at[0] })
+	}, b.restart, func(at engine.At) engine.Facts { return stopped << at[0] })
 }
 
 // requireBound returns a reason if the bound of a fault is reached.
-func (c *builder[N, M, G]) requireBound(s *State[N, M, G], f fault) engine.Reason {
-	return kit.Require(s.used[f] < c.bounds[f], faults[f].usedUp)
+func (b *builder[N, M, G]) requireBound(s *State[N, M, G], f fault) engine.Reason {
+	return kit.Require(s.used[f] < b.bounds[f], faults[f].usedUp)
 }
 
-func (c *builder[N, M, G]) crash(t Turn[N, M, G]) {
-	*t.Me = c.Survives(*t.Me)
+func (b *builder[N, M, G]) crash(t Turn[N, M, G]) {
+	*t.Me = b.Survives(*t.Me)
 	t.down[t.I] = true
 	t.used[crashes]++
-	for i := int8(0); c.Connections && i < t.inFlight.Len(); {
+	for i := int8(0); b.Connections && i < t.inFlight.Len(); {
 		if l := t.inFlight.Items()[i].link; l.from() == t.I || l.to() == t.I {
 			t.takeMessage(i, engine.Lost)
 		} else {
@@ -170,9 +170,9 @@ func (c *builder[N, M, G]) crash(t Turn[N, M, G]) {
 	}
 }
 
-func (c *builder[N, M, G]) restart(t Turn[N, M, G]) {
+func (b *builder[N, M, G]) restart(t Turn[N, M, G]) {
 	t.down[t.I] = false
-	if c.Restart != nil {
-		c.Restart(t)
+	if b.Restart != nil {
+		b.Restart(t)
 	}
 }

@@ -44,12 +44,12 @@ func (p *Place) holdsSameAs(other *Place) bool {
 }
 
 // comparePlaces implements [Spec.ComparesPlaces].
-func (c *builder[N, M, G]) comparePlaces(s *State[N, M, G]) engine.Reason {
+func (b *builder[N, M, G]) comparePlaces(s *State[N, M, G]) engine.Reason {
 	firsts := map[string]*Place{} // by title
 	for i := range s.size {
-		card := c.showNode(s, i, false)
+		card := b.showNode(s, i, false)
 		if s.down[i] {
-			card.markWiped(c.crashEffects())
+			card.markWiped(b.crashEffects())
 		}
 		for _, p := range card.places {
 			data := p.place.Data

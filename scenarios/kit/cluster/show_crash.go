@@ -48,7 +48,7 @@ func (all crashEffects) notePlace(before, after *Place) {
 
 // findCrashEffects tries Survives on the nodes of a fixed sample of runs. The state of a crashed node
 // alone cannot tell a wiped value from one that was zero anyway.
-func (c *builder[N, M, G]) findCrashEffects(start State[N, M, G]) crashEffects {
+func (b *builder[N, M, G]) findCrashEffects(start State[N, M, G]) crashEffects {
 	const runs, maxEvents = 50, 80
 	effects := crashEffects{}
 	tried := map[N]bool{}
@@ -62,21 +62,21 @@ func (c *builder[N, M, G]) findCrashEffects(start State[N, M, G]) crashEffects {
 				for i := range s.size {
 					if !s.down[i] && !tried[s.nodes[i]] {
 						tried[s.nodes[i]] = true
-						c.tryCrash(s, i, effects)
+						b.tryCrash(s, i, effects)
 					}
 				}
-				next = c.successors(s)
+				next = b.successors(s)
 			}
 		})
 	}
 	return effects
 }
 
-func (c *builder[N, M, G]) tryCrash(s State[N, M, G], i int8, effects crashEffects) {
-	before := c.showNode(&s, i, false)
-	s.nodes[i] = c.Survives(s.nodes[i])
+func (b *builder[N, M, G]) tryCrash(s State[N, M, G], i int8, effects crashEffects) {
+	before := b.showNode(&s, i, false)
+	s.nodes[i] = b.Survives(s.nodes[i])
 	s.down[i] = true
-	for n, after := range c.showNode(&s, i, false).places {
+	for n, after := range b.showNode(&s, i, false).places {
 		effects.notePlace(before.places[n], after)
 	}
 }

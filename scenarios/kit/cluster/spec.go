@@ -138,9 +138,9 @@ func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 }
 
 // components returns the nodes of the largest setup, and then what is outside.
-func (c *builder[N, M, G]) components() []engine.Component {
-	all := kit.ComponentsOf(c.Nodes)
-	for _, o := range c.Outside {
+func (b *builder[N, M, G]) components() []engine.Component {
+	all := kit.ComponentsOf(b.Nodes)
+	for _, o := range b.Outside {
 		all = append(all, engine.Component{Key: o.Key, Title: o.Key})
 	}
 	return all
@@ -159,18 +159,18 @@ type builder[N, M, G comparable] struct {
 }
 
 // specMistakes lists what is wrong with the Spec.
-func (c *builder[N, M, G]) specMistakes() (all []string) {
+func (b *builder[N, M, G]) specMistakes() (all []string) {
 	note := func(isWrong bool, format string, args ...any) {
 		if isWrong {
 			all = append(all, fmt.Sprintf(format, args...))
 		}
 	}
-	note(len(c.Nodes) == 0 || len(c.Nodes) > MaxNodes, "Spec.Nodes has %d nodes: give it 1 to %d", len(c.Nodes), MaxNodes)
-	note(c.Size < 0 || c.Size > len(c.Nodes), "Spec.Size is %d, but Spec.Nodes has %d", c.Size, len(c.Nodes))
-	note(c.LinkCapacity < 0, "Spec.LinkCapacity is %d: give it 1 or more", c.LinkCapacity)
-	note(c.Show == nil, "the Spec needs a Show, which declares what a node shows")
-	note(c.Survives == nil && c.bounds.has(crashes), "the scenario has crashes, so the Spec needs a Survives, which returns what a crash leaves of a node")
-	for _, step := range c.Steps {
+	note(len(b.Nodes) == 0 || len(b.Nodes) > MaxNodes, "Spec.Nodes has %d nodes: give it 1 to %d", len(b.Nodes), MaxNodes)
+	note(b.Size < 0 || b.Size > len(b.Nodes), "Spec.Size is %d, but Spec.Nodes has %d", b.Size, len(b.Nodes))
+	note(b.LinkCapacity < 0, "Spec.LinkCapacity is %d: give it 1 or more", b.LinkCapacity)
+	note(b.Show == nil, "the Spec needs a Show, which declares what a node shows")
+	note(b.Survives == nil && b.bounds.has(crashes), "the scenario has crashes, so the Spec needs a Survives, which returns what a crash leaves of a node")
+	for _, step := range b.Steps {
 		note(step.Do == nil, "the step %s needs an effect, Do", step.Name)
 		note(step.WithPeer && step.With != nil, "the step %s has With and WithPeer: leave one out", step.Name)
 		note(slices.Contains([]string{"d", "l", "u", "o", "x", "r"}, step.Key),
@@ -179,55 +179,55 @@ func (c *builder[N, M, G]) specMistakes() (all []string) {
 	return all
 }
 
-func (c *builder[N, M, G]) actionNames() string {
+func (b *builder[N, M, G]) actionNames() string {
 	var names []string
-	for _, a := range c.actions {
+	for _, a := range b.actions {
 		names = append(names, a.Name)
 	}
 	return strings.Join(names, ", ")
 }
 
-func (c *builder[N, M, G]) initialState() State[N, M, G] {
-	s := &State[N, M, G]{size: int8(c.Size)}
-	defer c.repanicWithListName(s)
-	for i := int8(0); c.Init != nil && i < s.size; i++ {
-		c.Init(c.newTurn(s, engine.At{i}, nil))
+func (b *builder[N, M, G]) initialState() State[N, M, G] {
+	s := &State[N, M, G]{size: int8(b.Size)}
+	defer b.repanicWithListName(s)
+	for i := int8(0); b.Init != nil && i < s.size; i++ {
+		b.Init(b.newTurn(s, engine.At{i}, nil))
 	}
 	return *s
 }
 
 // newTurn returns the turn for an event. The event's first argument is the acting node, and its second argument
 // becomes [Turn.Arg].
-func (c *builder[N, M, G]) newTurn(s *State[N, M, G], at engine.At, r *engine.Recorder) Turn[N, M, G] {
-	return Turn[N, M, G]{State: s, Recorder: r, Me: &s.nodes[at[0]], I: at[0], Arg: at[1], env: &c.env}
+func (b *builder[N, M, G]) newTurn(s *State[N, M, G], at engine.At, r *engine.Recorder) Turn[N, M, G] {
+	return Turn[N, M, G]{State: s, Recorder: r, Me: &s.nodes[at[0]], I: at[0], Arg: at[1], env: &b.env}
 }
 
-func (c *builder[N, M, G]) addStep(step Step[N, M, G]) {
-	each := engine.Each(c.Nodes)
+func (b *builder[N, M, G]) addStep(step Step[N, M, G]) {
+	each := engine.Each(b.Nodes)
 	if step.On != nil {
 		each = engine.Each(step.On)
 	}
 	if step.With != nil {
 		each = crossWithArgs(each, step.With)
 	}
-	absent := func(at engine.At) string { return cmp.Or(c.missingNodeReason(at[0]), step.Absent) }
+	absent := func(at engine.At) string { return cmp.Or(b.missingNodeReason(at[0]), step.Absent) }
 	if step.WithPeer {
-		each = slices.DeleteFunc(crossWithArgs(each, c.Nodes), func(pair []engine.Arg) bool { return pair[0].N == pair[1].N })
+		each = slices.DeleteFunc(crossWithArgs(each, b.Nodes), func(pair []engine.Arg) bool { return pair[0].N == pair[1].N })
 		absent = func(at engine.At) string {
-			return cmp.Or(c.missingNodeReason(at[0]), c.missingNodeReason(at[1]), step.Absent)
+			return cmp.Or(b.missingNodeReason(at[0]), b.missingNodeReason(at[1]), step.Absent)
 		}
 	}
 	var says func(*State[N, M, G], engine.At) engine.Words
 	if step.Says != nil {
 		says = func(s *State[N, M, G], at engine.At) engine.Words {
 			return engine.Words{
-				Sentence: c.Nodes[at[0]].Name + " " + step.Says(c.newTurn(s, at, nil)),
+				Sentence: b.Nodes[at[0]].Name + " " + step.Says(b.newTurn(s, at, nil)),
 				Brief:    cmp.Or(expandLabel(step.Brief, each, at), step.Name),
 			}
 		}
 	}
 	unless := step.Unless
-	c.addAction(engine.Action[State[N, M, G]]{
+	b.addAction(engine.Action[State[N, M, G]]{
 		Name:   step.Name,
 		Key:    step.Key,
 		Label:  step.Label,
@@ -242,7 +242,7 @@ func (c *builder[N, M, G]) addStep(step Step[N, M, G]) {
 			if s.down[at[0]] || unless == nil {
 				return kit.Require(!s.down[at[0]], isDown)
 			}
-			return engine.Reason{Text: unless(c.newTurn(s, at, nil))}
+			return engine.Reason{Text: unless(b.newTurn(s, at, nil))}
 		},
 	}, step.Do, func(at engine.At) engine.Facts { return running << at[0] })
 }
@@ -261,20 +261,20 @@ func crossWithArgs(tuples [][]engine.Arg, args []engine.Arg) [][]engine.Arg {
 }
 
 // missingNodeReason says that this setup does not have a node, or returns "".
-func (c *builder[N, M, G]) missingNodeReason(node int8) string {
-	return kit.Only(int(node) >= c.Size, "this setup has no "+c.Nodes[node].Name)
+func (b *builder[N, M, G]) missingNodeReason(node int8) string {
+	return kit.Only(int(node) >= b.Size, "this setup has no "+b.Nodes[node].Name)
 }
 
 // addAction adds an action. If do is not nil, it becomes the effect, and can add to the event's
 // words.
-func (c *builder[N, M, G]) addAction(a engine.Action[State[N, M, G]], do func(Turn[N, M, G]), needs func(engine.At) engine.Facts) {
-	if c.needs[a.Name] != nil {
+func (b *builder[N, M, G]) addAction(a engine.Action[State[N, M, G]], do func(Turn[N, M, G]), needs func(engine.At) engine.Facts) {
+	if b.needs[a.Name] != nil {
 		panic("two actions are called " + a.Name + ": rename the step")
 	}
 	if do != nil {
 		a.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
-			defer c.repanicWithListName(s)
-			do(c.newTurn(s, at, r))
+			defer b.repanicWithListName(s)
+			do(b.newTurn(s, at, r))
 		}
 		if a.Says == nil {
 			a.Says = func(_ *State[N, M, G], at engine.At) engine.Words {
@@ -283,12 +283,12 @@ func (c *builder[N, M, G]) addAction(a engine.Action[State[N, M, G]], do func(Tu
 		}
 		begin := a.Says
 		a.Says = func(s *State[N, M, G], at engine.At) engine.Words {
-			return c.appendEffectClauses(begin(s, at), *s, at, do)
+			return b.appendEffectClauses(begin(s, at), *s, at, do)
 		}
 	}
-	a.Function = c.Functions[a.Name]
-	c.actions = append(c.actions, a)
-	c.needs[a.Name] = needs
+	a.Function = b.Functions[a.Name]
+	b.actions = append(b.actions, a)
+	b.needs[a.Name] = needs
 }
 
 // expandLabel replaces {0} and {1} in a label with the titles or names of an event's arguments. It finds the
@@ -307,15 +307,15 @@ func expandLabel(label string, each [][]engine.Arg, at engine.At) string {
 
 // appendEffectClauses runs the effect do on a copy of the state, and appends to words the clauses that the effect
 // passes to [Turn.Say].
-func (c *builder[N, M, G]) appendEffectClauses(words engine.Words, s State[N, M, G], at engine.At, do func(Turn[N, M, G])) engine.Words {
-	env := c.env
+func (b *builder[N, M, G]) appendEffectClauses(words engine.Words, s State[N, M, G], at engine.At, do func(Turn[N, M, G])) engine.Words {
+	env := b.env
 	silent := s
-	t := c.newTurn(&s, at, nil)
-	env.sentence = &sentence{text: words.Sentence, subject: at[0], names: c.Names}
+	t := b.newTurn(&s, at, nil)
+	env.sentence = &sentence{text: words.Sentence, subject: at[0], names: b.Names}
 	t.env = &env
 	if f := engine.Contain(func() { do(t) }); f == nil {
 		words.Sentence = env.sentence.text
-	} else if engine.Contain(func() { do(c.newTurn(&silent, at, nil)) }) == nil {
+	} else if engine.Contain(func() { do(b.newTurn(&silent, at, nil)) }) == nil {
 		// The effect panics only when it builds its clauses, so report that now. If it panics without them
 		// too, the panic is reported when the event really happens.
 		panic(f)
@@ -325,7 +325,7 @@ func (c *builder[N, M, G]) appendEffectClauses(words engine.Words, s State[N, M,
 
 // repanicWithListName must be deferred around an effect. If the effect panics because a list is
 // full, it adds the list's name in the state, and panics again.
-func (c *builder[N, M, G]) repanicWithListName(s *State[N, M, G]) {
+func (b *builder[N, M, G]) repanicWithListName(s *State[N, M, G]) {
 	cause := recover()
 	if cause == nil {
 		return
@@ -336,7 +336,7 @@ func (c *builder[N, M, G]) repanicWithListName(s *State[N, M, G]) {
 		}
 		for i := range s.size {
 			if path, ok := full.pathIn(reflect.ValueOf(s.Node(i)).Elem()); ok {
-				full.name = c.Nodes[i].Name + path
+				full.name = b.Nodes[i].Name + path
 			}
 		}
 		cause = full

@@ -16,15 +16,15 @@ type Deflater struct {
 }
 
 // Deflate compresses a fragment. It returns nil for an empty one.
-func (p *Deflater) Deflate(html []byte) []byte {
+func (d *Deflater) Deflate(html []byte) []byte {
 	if len(html) == 0 {
 		return nil
 	}
-	w, _ := p.writers.Get().(*flate.Writer)
+	w, _ := d.writers.Get().(*flate.Writer)
 	if w == nil {
 		w, _ = flate.NewWriter(nil, flate.DefaultCompression) // the compression level is valid
 	}
-	defer p.writers.Put(w)
+	defer d.writers.Put(w)
 	var b bytes.Buffer
 	w.Reset(&b)
 	_, _ = w.Write(html) // writing to a Buffer cannot fail

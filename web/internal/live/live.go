@@ -146,12 +146,12 @@ type socket struct {
 
 // Hijack implements [http.Hijacker]. In a classroom it enlarges the write buffer: with the default of 4
 // KB, a step takes two or three system calls.
-func (p *socket) Hijack() (net.Conn, *bufio.ReadWriter, error) {
-	c, b, err := http.NewResponseController(p.ResponseWriter).Hijack()
-	if err == nil && p.subscription.Steps != nil {
+func (s *socket) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+	c, b, err := http.NewResponseController(s.ResponseWriter).Hijack()
+	if err == nil && s.subscription.Steps != nil {
 		b.Writer = bufio.NewWriterSize(c, stepBufferSize)
 	}
-	p.conn = c
+	s.conn = c
 	return c, b, err
 }
 

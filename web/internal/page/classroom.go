@@ -31,7 +31,7 @@ type CourseEntry struct {
 }
 
 // spacedCode returns the code in two halves, which are easier to read and to type.
-func (r *Classroom) spacedCode() string { return r.Code[:len(r.Code)/2] + " " + r.Code[len(r.Code)/2:] }
+func (c *Classroom) spacedCode() string { return c.Code[:len(c.Code)/2] + " " + c.Code[len(c.Code)/2:] }
 
 // classroomKey is the context key of a Classroom.
 type classroomKey struct{}

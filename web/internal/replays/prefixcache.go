@@ -24,23 +24,23 @@ type entry[K comparable, T any] struct {
 
 // get returns the values of a schedule. rest extends the cached prefix, and must not modify it. No
 // lock is held meanwhile, and nothing is cached if rest panics.
-func (k *prefixCache[K, T]) get(setup K, schedule engine.Schedule, rest func(known []T) []T) []T {
-	known := k.longestPrefix(setup, schedule)
+func (c *prefixCache[K, T]) get(setup K, schedule engine.Schedule, rest func(known []T) []T) []T {
+	known := c.longestPrefix(setup, schedule)
 	if len(known) > len(schedule) {
 		return known
 	}
 	all := rest(known)
-	k.put(entry[K, T]{setup, schedule, all})
+	c.put(entry[K, T]{setup, schedule, all})
 	return all
 }
 
 // longestPrefix returns the values of the longest cached prefix of a schedule, or nil.
-func (k *prefixCache[K, T]) longestPrefix(setup K, schedule engine.Schedule) []T {
-	k.mu.Lock()
-	defer k.mu.Unlock()
+func (c *prefixCache[K, T]) longestPrefix(setup K, schedule engine.Schedule) []T {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	at := -1
 	longest := -1
-	for i, r := range k.entries {
+	for i, r := range c.entries {
 		if r.setup != setup {
 			continue
 		}
@@ -52,28 +52,28 @@ func (k *prefixCache[K, T]) longestPrefix(setup K, schedule engine.Schedule) []T
 	if at < 0 {
 		return nil
 	}
-	r := k.entries[at]
+	r := c.entries[at]
 	if longest == len(schedule) { // an exact match counts as a use, and a mere prefix does not
-		k.entries = append(slices.Delete(k.entries, at, at+1), r)
+		c.entries = append(slices.Delete(c.entries, at, at+1), r)
 	}
 	return slices.Clip(r.values[:longest+1])
 }
 
 // put adds an entry in place of its prefixes, and evicts the least recently used entries.
-func (k *prefixCache[K, T]) put(new entry[K, T]) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.entries = slices.DeleteFunc(k.entries, func(r entry[K, T]) bool {
+func (c *prefixCache[K, T]) put(new entry[K, T]) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.entries = slices.DeleteFunc(c.entries, func(r entry[K, T]) bool {
 		return r.setup == new.setup && CommonLength(r.schedule, new.schedule) == len(r.schedule)
 	})
-	k.entries = append(k.entries, new)
-	first := len(k.entries) - 1 // the newest stays, however long it is
+	c.entries = append(c.entries, new)
+	first := len(c.entries) - 1 // the newest stays, however long it is
 	size := len(new.values)
-	for first > 0 && size+len(k.entries[first-1].values) <= k.maxValues {
+	for first > 0 && size+len(c.entries[first-1].values) <= c.maxValues {
 		first--
-		size += len(k.entries[first].values)
+		size += len(c.entries[first].values)
 	}
-	k.entries = slices.Delete(k.entries, 0, first)
+	c.entries = slices.Delete(c.entries, 0, first)
 }
 
 // CommonLength returns the number of events with which both schedules begin.

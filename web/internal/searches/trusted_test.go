@@ -18,9 +18,9 @@ type searchCounter struct {
 	searches *atomic.Int64
 }
 
-func (m searchCounter) Space(s engine.State, l engine.Limits) engine.Space {
-	m.searches.Add(1)
-	return m.Machine.Space(s, l)
+func (c searchCounter) Space(s engine.State, l engine.Limits) engine.Space {
+	c.searches.Add(1)
+	return c.Machine.Space(s, l)
 }
 
 func TestOnlyUntrustedResultsAreSearchedAgain(t *testing.T) {

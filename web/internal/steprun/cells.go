@@ -18,18 +18,18 @@ func (r *Run) CellBefore(key string) (engine.Cell, bool) { return r.beforeCells.
 // hundred thousand of them. The zero value is ready to use.
 type cellIndex map[string]*engine.Cell
 
-// find returns the cell of v with this full key, or false if there is none. The first call fills x
+// find returns the cell of v with this full key, or false if there is none. The first call fills i
 // from v, so all calls must pass the same view.
-func (x *cellIndex) find(v engine.View, key string) (engine.Cell, bool) {
-	if *x == nil {
-		*x = cellIndex{}
+func (i *cellIndex) find(v engine.View, key string) (engine.Cell, bool) {
+	if *i == nil {
+		*i = cellIndex{}
 		for c := range v.Cells() {
-			if full := c.Full(); (*x)[full] == nil {
-				(*x)[full] = c.Cell
+			if full := c.Full(); (*i)[full] == nil {
+				(*i)[full] = c.Cell
 			}
 		}
 	}
-	if cell := (*x)[key]; cell != nil {
+	if cell := (*i)[key]; cell != nil {
 		return *cell, true
 	}
 	return engine.Cell{}, false

@@ -75,8 +75,8 @@ type rank struct {
 	read   int // among changes that the property reads: the position of the variable in its text
 }
 
-func (a rank) compare(b rank) int {
-	return cmp.Or(cmp.Compare(a.weight, b.weight), cmp.Compare(a.read, b.read))
+func (r rank) compare(b rank) int {
+	return cmp.Or(cmp.Compare(r.weight, b.weight), cmp.Compare(r.read, b.read))
 }
 
 // A variableRanking ranks the changes inside one variable. It holds what they have in common, so that ranking one of

@@ -43,10 +43,10 @@ func (c *Drawer) ForTrace() *TraceDrawer {
 // Scene draws a state. It calls interpret about the step to that state, unless the state has stayed the same. source
 // is the variable that names the steps, or nil. With isExcerpt, it draws only the part of a log's state that concerns
 // the line; see [NeedsExcerpts].
-func (r *TraceDrawer) Scene(at Position, interpret func(from int) Step, source *infer.NameSource, isExcerpt bool) scene.Scene {
-	t := r.Trace
+func (drawer *TraceDrawer) Scene(at Position, interpret func(from int) Step, source *infer.NameSource, isExcerpt bool) scene.Scene {
+	t := drawer.Trace
 	from := at.previousState()
-	d := drawing{Drawer: r.Drawer, step: at.Step, state: at.State, log: r.log()}
+	d := drawing{Drawer: drawer.Drawer, step: at.Step, state: at.State, log: drawer.log()}
 	if isExcerpt {
 		d.excerpt = new(excerptOfLine(t.Journal, d.state))
 		d.before, d.after = varsOfExcerpt(t.Journal, *d.excerpt, from), varsOfExcerpt(t.Journal, *d.excerpt, d.state)
@@ -56,10 +56,10 @@ func (r *TraceDrawer) Scene(at Position, interpret func(from int) Step, source *
 	d.isLast = d.state == len(t.States)-1
 	if from != d.state {
 		step := interpret(from)
-		d.actor = r.ProcessKey(step.Actor)
-		d.ranking = r.newRanking(step)
+		d.actor = drawer.ProcessKey(step.Actor)
+		d.ranking = drawer.newRanking(step)
 	}
-	d.columns, d.losses = r.columns()
+	d.columns, d.losses = drawer.columns()
 	d.lossStep = d.state
 	if t.Ends == trace.Looping { // the run may have gone round the loop, so the state's index is not enough
 		d.lossStep = at.Step
@@ -69,30 +69,30 @@ func (r *TraceDrawer) Scene(at Position, interpret func(from int) Step, source *
 	}
 	isRecorded := at.Step == 0 || from == at.Step-1 && from != d.state
 	if !isRecorded { // the link's events are not the recorded run
-		d.log = recentChangeLog(at, func(from, to int) []trackedValue { return r.changedValues(t.ChangesBetween(from, to)) })
+		d.log = recentChangeLog(at, func(from, to int) []trackedValue { return drawer.changedValues(t.ChangesBetween(from, to)) })
 	}
 	return d.drawScene()
 }
 
 // ViewsOfStep returns the views before and after a step, with only the cells that it changes.
-func (r *TraceDrawer) ViewsOfStep(from, to int) (was, is engine.View) {
-	changes := r.Trace.ChangesBetween(from, to)
+func (drawer *TraceDrawer) ViewsOfStep(from, to int) (was, is engine.View) {
+	changes := drawer.Trace.ChangesBetween(from, to)
 	for i, c := range changes {
-		if j := r.Trace.Journal; j != nil && !r.IsPerProcess[c.Name] { // one cell shows the values of all processes
+		if j := drawer.Trace.Journal; j != nil && !drawer.IsPerProcess[c.Name] { // one cell shows the values of all processes
 			changes[i].Before = j.WholeVariable(c.Name, from)
 			changes[i].After = j.WholeVariable(c.Name, to)
 		}
 	}
-	was, is = r.changedViews(changes)
-	if len(r.Wrappers) > 0 {
-		changes = r.Original.ChangesBetween(from, to)
+	was, is = drawer.changedViews(changes)
+	if len(drawer.Wrappers) > 0 {
+		changes = drawer.Original.ChangesBetween(from, to)
 	}
 	var old, now []trace.Var
 	for _, c := range changes {
 		old = append(old, trace.Var{Name: c.Name, Value: c.Before})
 		now = append(now, trace.Var{Name: c.Name, Value: c.After})
 	}
-	was.Aliases = r.aliasPanels(old)
-	is.Aliases = r.aliasPanels(now)
+	was.Aliases = drawer.aliasPanels(old)
+	is.Aliases = drawer.aliasPanels(now)
 	return was, is
 }

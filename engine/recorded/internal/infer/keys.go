@@ -67,8 +67,8 @@ func keyForName(keys map[string]string, name string) string {
 }
 
 // SharedTitle names what belongs to no process.
-func (l ProcessSet) SharedTitle() string {
-	if l.Has(trace.SharedKey) {
+func (s ProcessSet) SharedTitle() string {
+	if s.Has(trace.SharedKey) {
 		return "global variables"
 	}
 	return trace.SharedKey

@@ -53,8 +53,8 @@ func removeNonMessages(entries []Message) []Message {
 }
 
 // id returns a text that is the same for equal messages, in any channel.
-func (l Message) id() string {
-	return l.From + "\n" + l.to + "\n" + sortMembers(l.comparable).String()
+func (m Message) id() string {
+	return m.From + "\n" + m.to + "\n" + sortMembers(m.comparable).String()
 }
 
 // senderAndReceiverNames returns the names that occur as the sender or the receiver of a message.

@@ -10,11 +10,11 @@ import (
 
 // labelFromVariable returns the name of the message's variable, as a label for a record without a type. It returns
 // "" for other messages, and for a generic name such as msgs, which says less than the message's content.
-func (l Message) labelFromVariable() string {
-	if l.Body.Kind != value.Record || trace.MessageType(l.Body) != "" {
+func (m Message) labelFromVariable() string {
+	if m.Body.Kind != value.Record || trace.MessageType(m.Body) != "" {
 		return ""
 	}
-	name := trace.LastPathElement(l.variable)
+	name := trace.LastPathElement(m.variable)
 	rest := networkWords.ReplaceAllString(spaceWords(name), "")
 	if strings.TrimSpace(queueWords.ReplaceAllString(rest, "")) == "" {
 		return ""
@@ -51,40 +51,40 @@ func CaptionsApart(messages []Message, limit int) []string {
 }
 
 // caption returns the label of a message, and the beginning of its content.
-func (l Message) caption(limit int) string {
-	label := trace.MessageLabel(l.Body)
-	content := l.content()
+func (m Message) caption(limit int) string {
+	label := trace.MessageLabel(m.Body)
+	content := m.content()
 	text := trace.SummarizeMembers(content, max(limit-len(label), trace.MaxInline))
 	if text != "" && label != trace.SummarizeMembers(content, trace.MaxSummary) {
 		label += " (" + text + ")"
 	}
-	return l.withMark(label)
+	return m.withMark(label)
 }
 
 // content returns what a caption shows of a message beside its type.
-func (l Message) content() value.Value {
-	if trace.IsTagged(l.Body) {
-		return trace.MessageContent(l.Body.Items[0])
+func (m Message) content() value.Value {
+	if trace.IsTagged(m.Body) {
+		return trace.MessageContent(m.Body.Items[0])
 	}
-	return trace.MessageContent(l.Body)
+	return trace.MessageContent(m.Body)
 }
 
-func (l Message) withMark(caption string) string {
-	if l.mark != "" {
-		return l.mark + ": " + caption
+func (m Message) withMark(caption string) string {
+	if m.mark != "" {
+		return m.mark + ": " + caption
 	}
 	return caption
 }
 
 // RouteText names the ends of a message as far as they are known.
-func (l Message) RouteText() string {
+func (m Message) RouteText() string {
 	switch {
-	case l.From != "" && l.to != "":
-		return l.From + " → " + l.to
-	case l.From != "":
-		return "from " + l.From
-	case l.to != "":
-		return "to " + l.to
+	case m.From != "" && m.to != "":
+		return m.From + " → " + m.to
+	case m.From != "":
+		return "from " + m.From
+	case m.to != "":
+		return "to " + m.to
 	}
 	return ""
 }

@@ -161,6 +161,6 @@ func SubtractMessages(letters, others []Message) []Message {
 
 // identityValue returns the message and its ends as one value, which is equal whatever the order of
 // its fields.
-func (l Message) identityValue() value.Value {
-	return value.List(value.Sequence, value.Of(value.Text, l.From+l.mark), value.Of(value.Text, l.to), l.comparable)
+func (m Message) identityValue() value.Value {
+	return value.List(value.Sequence, value.Of(value.Text, m.From+m.mark), value.Of(value.Text, m.to), m.comparable)
 }

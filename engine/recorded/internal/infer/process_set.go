@@ -25,8 +25,8 @@ func newProcessSet(names []string, pick string) ProcessSet {
 }
 
 // Has reports whether a name is that of a process.
-func (l ProcessSet) Has(name string) bool {
-	_, ok := l.Positions[name]
+func (s ProcessSet) Has(name string) bool {
+	_, ok := s.Positions[name]
 	return ok
 }
 
@@ -99,27 +99,27 @@ func keySets(t *trace.Trace) (sets []string, sharing map[string]int) {
 
 // ActingProcess returns the process that an action belongs to: its first argument that is a
 // process, or else the only one whose values change, or else NoProcess.
-func (l ProcessSet) ActingProcess(changes []trace.Change, a trace.Action) string {
+func (s ProcessSet) ActingProcess(changes []trace.Change, a trace.Action) string {
 	for _, arg := range a.ArgumentsAndPicks() {
-		if l.Has(arg) {
+		if s.Has(arg) {
 			return arg
 		}
 	}
-	if changed := l.ChangedProcesses(changes); len(changed) == 1 {
+	if changed := s.ChangedProcesses(changes); len(changed) == 1 {
 		return changed[0]
 	}
 	return NoProcess
 }
 
 // ChangedProcesses returns the processes whose own values change.
-func (l ProcessSet) ChangedProcesses(changes []trace.Change) []string {
+func (s ProcessSet) ChangedProcesses(changes []trace.Change) []string {
 	var names []string
 	for _, c := range changes {
-		if !l.IsPerProcess[c.Name] {
+		if !s.IsPerProcess[c.Name] {
 			continue
 		}
 		for _, part := range trace.ChangedParts(c.Before, c.After) {
-			if l.Has(part.Name) {
+			if s.Has(part.Name) {
 				names = append(names, part.Name)
 			}
 		}
@@ -129,10 +129,10 @@ func (l ProcessSet) ChangedProcesses(changes []trace.Change) []string {
 }
 
 // SplitByProcess returns the part of a value for each process.
-func (l ProcessSet) SplitByProcess(v value.Value) []value.Value {
-	parts := make([]value.Value, len(l.Names))
+func (s ProcessSet) SplitByProcess(v value.Value) []value.Value {
+	parts := make([]value.Value, len(s.Names))
 	for i, name := range slices.Backward(v.Parts()) {
-		if at, ok := l.Positions[name]; ok {
+		if at, ok := s.Positions[name]; ok {
 			parts[at] = v.Items[i]
 		}
 	}

@@ -56,16 +56,16 @@ func (c *fileCollection) addTraces(ctx context.Context, name string, traces []*R
 
 // describeShapeDifference returns a clause on how two traces differ in their length, their end or
 // their variables, or "" if they do not.
-func (t *Run) describeShapeDifference(other *Run) string {
+func (r *Run) describeShapeDifference(other *Run) string {
 	isCommon := func(v trace.Var) bool {
 		return slices.ContainsFunc(other.States[0].Vars, func(o trace.Var) bool { return o.Name == v.Name })
 	}
 	switch {
-	case len(t.States) != len(other.States):
-		return fmt.Sprintf("one has %s and the other %d", sentences.Count(len(t.States), "state", "states"), len(other.States))
-	case t.Ends != other.Ends:
+	case len(r.States) != len(other.States):
+		return fmt.Sprintf("one has %s and the other %d", sentences.Count(len(r.States), "state", "states"), len(other.States))
+	case r.Ends != other.Ends:
 		return "they end differently"
-	case !slices.ContainsFunc(t.States[0].Vars, isCommon):
+	case !slices.ContainsFunc(r.States[0].Vars, isCommon):
 		return "they have no variable in common"
 	}
 	return ""
@@ -73,26 +73,26 @@ func (t *Run) describeShapeDifference(other *Run) string {
 
 // describeValueDifference returns a clause on the first place at which two traces of the same shape
 // differ, or "" if there is none.
-func (t *Run) describeValueDifference(ctx context.Context, other *Run) string {
-	if t.Loop != other.Loop {
+func (r *Run) describeValueDifference(ctx context.Context, other *Run) string {
+	if r.Loop != other.Loop {
 		return "they loop back to different states"
 	}
 	position := map[string]int{}
 	for i, v := range other.States[0].Vars {
 		position[v.Name] = i
 	}
-	for n := 0; n < len(t.States) && ctx.Err() == nil; n++ {
-		ours := t.VarsChangedByLine(n)
+	for n := 0; n < len(r.States) && ctx.Err() == nil; n++ {
+		ours := r.VarsChangedByLine(n)
 		theirs := other.VarsChangedByLine(n)
-		if t.Log && other.Log && !slices.EqualFunc(ours, theirs, func(a, b trace.Var) bool { return a.Name == b.Name && a.Value.Equal(b.Value) }) {
-			return fmt.Sprintf("they differ in line %d", t.States[n].Number)
+		if r.Log && other.Log && !slices.EqualFunc(ours, theirs, func(a, b trace.Var) bool { return a.Name == b.Name && a.Value.Equal(b.Value) }) {
+			return fmt.Sprintf("they differ in line %d", r.States[n].Number)
 		}
-		if t.Log != other.Log {
+		if r.Log != other.Log {
 			return "only one is a log"
 		}
-		for _, v := range t.States[n].Vars {
-			if i, ok := position[v.Name]; ok && !t.Log && !mayBeSameValue(v.Value, other.States[n].Vars[i].Value) {
-				return fmt.Sprintf("they differ in %s in state %d", v.Name, t.States[n].Number)
+		for _, v := range r.States[n].Vars {
+			if i, ok := position[v.Name]; ok && !r.Log && !mayBeSameValue(v.Value, other.States[n].Vars[i].Value) {
+				return fmt.Sprintf("they differ in %s in state %d", v.Name, r.States[n].Number)
 			}
 		}
 	}

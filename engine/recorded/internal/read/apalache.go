@@ -13,8 +13,8 @@ var loopEncodings = []struct{ flag, copies string }{{"__InLoop", "__saved_"}, {"
 
 // findApalacheLoop hides the variables that Apalache has added, and closes the loop that they
 // describe if the last state equals the saved one.
-func (t *Run) findApalacheLoop() {
-	last := t.States[len(t.States)-1]
+func (r *Run) findApalacheLoop() {
+	last := r.States[len(r.States)-1]
 	for _, encoding := range loopEncodings {
 		isFlag := func(v trace.Var) bool { return v.Name == encoding.flag }
 		if !slices.ContainsFunc(last.Vars, isFlag) {
@@ -22,44 +22,44 @@ func (t *Run) findApalacheLoop() {
 		}
 		for _, v := range last.Vars {
 			if strings.HasPrefix(v.Name, "__") {
-				t.markHelperVariable(v.Name)
+				r.markHelperVariable(v.Name)
 			}
 		}
-		entered := slices.IndexFunc(t.States, func(s trace.State) bool {
+		entered := slices.IndexFunc(r.States, func(s trace.State) bool {
 			return slices.ContainsFunc(s.Vars, func(v trace.Var) bool { return isFlag(v) && v.Value.Text == "TRUE" })
 		})
-		if entered > 0 && t.Ends == trace.Stopped && t.sameValues(t.States[entered-1], last) {
-			t.turnLastStateIntoLoop(entered - 1)
-			t.Finding = Finding{Kind: Property}
+		if entered > 0 && r.Ends == trace.Stopped && r.sameValues(r.States[entered-1], last) {
+			r.turnLastStateIntoLoop(entered - 1)
+			r.Finding = Finding{Kind: Property}
 		}
 	}
 }
 
-func (t *Run) markHelperVariable(name string) {
-	if t.HelperVars == nil {
-		t.HelperVars = map[string]bool{}
+func (r *Run) markHelperVariable(name string) {
+	if r.HelperVars == nil {
+		r.HelperVars = map[string]bool{}
 	}
-	t.HelperVars[name] = true
+	r.HelperVars[name] = true
 }
 
 // turnLastStateIntoLoop turns the last state, which repeats the one at position start, into the
 // step back.
-func (t *Run) turnLastStateIntoLoop(start int) {
-	last := len(t.States) - 1
-	t.Ends = trace.Looping
-	t.Loop = start
-	t.Back = t.States[last].Action
-	t.States = t.States[:last]
+func (r *Run) turnLastStateIntoLoop(start int) {
+	last := len(r.States) - 1
+	r.Ends = trace.Looping
+	r.Loop = start
+	r.Back = r.States[last].Action
+	r.States = r.States[:last]
 }
 
 // sameValues reports whether two states agree in the variables of the model, in any order.
-func (t *Run) sameValues(a, b trace.State) bool {
+func (r *Run) sameValues(a, b trace.State) bool {
 	position := make(map[string]int, len(b.Vars))
 	for i, v := range b.Vars {
 		position[v.Name] = i
 	}
 	return len(a.Vars) == len(b.Vars) && !slices.ContainsFunc(a.Vars, func(v trace.Var) bool {
 		i, ok := position[v.Name]
-		return !t.HelperVars[v.Name] && (!ok || !v.Value.Equal(b.Vars[i].Value))
+		return !r.HelperVars[v.Name] && (!ok || !v.Value.Equal(b.Vars[i].Value))
 	})
 }

@@ -67,26 +67,26 @@ func (s Specs) DefinitionOfProperty(t *Run) *recording.Definition {
 
 // FormulaAsDefinition returns the formula that violates the invariant if it is too long for a headline, or nil. The
 // definition has no name.
-func (t *Run) FormulaAsDefinition() *recording.Definition {
+func (r *Run) FormulaAsDefinition() *recording.Definition {
 	const maxInHeadline, maxShown = 80, 4000
-	if len(t.formula) <= maxInHeadline {
+	if len(r.formula) <= maxInHeadline {
 		return nil
 	}
-	return &recording.Definition{Text: trace.ShortenText(strings.TrimSpace(t.formula), maxShown), Variables: t.formulaVariables()}
+	return &recording.Definition{Text: trace.ShortenText(strings.TrimSpace(r.formula), maxShown), Variables: r.formulaVariables()}
 }
 
 // WholeFormula returns the formula that violates the invariant, however long it is. Its text is empty if the file has none.
-func (t *Run) WholeFormula() *recording.Definition {
-	return &recording.Definition{Text: t.formula, Variables: t.formulaVariables()}
+func (r *Run) WholeFormula() *recording.Definition {
+	return &recording.Definition{Text: r.formula, Variables: r.formulaVariables()}
 }
 
 // formulaVariables returns the variables in the formula that violates the invariant, in their order.
-func (t *Run) formulaVariables() []string {
+func (r *Run) formulaVariables() []string {
 	isVariable := map[string]bool{}
-	for _, v := range t.States[0].Vars {
+	for _, v := range r.States[0].Vars {
 		isVariable[v.Name] = true
 	}
-	formula := operator{code: "== " + blankComments(t.formula, `\*`, "(*", "*)")}
+	formula := operator{code: "== " + blankComments(r.formula, `\*`, "(*", "*)")}
 	return slices.DeleteFunc(formula.freeNames(), func(name string) bool { return !isVariable[name] })
 }
 

@@ -51,13 +51,13 @@ func hasField(v value.Value, name string, depth int) bool {
 
 // setEndFields stores the sender and receiver fields that the user has named. It returns an error if the trace is
 // not a log, and none of its records has such a field.
-func (t *Run) setEndFields(f Fields) error {
-	t.NamedEnds = f.endFields()
+func (r *Run) setEndFields(f Fields) error {
+	r.NamedEnds = f.endFields()
 	for _, given := range []struct{ flag, name string }{{"sender", f.Sender}, {"receiver", f.Receiver}} {
 		has := func(s trace.State) bool {
 			return slices.ContainsFunc(s.Vars, func(v trace.Var) bool { return hasField(v.Value, trace.LastPathElement(given.name), maxFieldDepth) })
 		}
-		if given.name != "" && !t.Log && !slices.ContainsFunc(t.States, has) {
+		if given.name != "" && !r.Log && !slices.ContainsFunc(r.States, has) {
 			return fmt.Errorf("no record of this file has the field %s for --%s: name a field of its messages", given.name, given.flag)
 		}
 	}
@@ -101,10 +101,10 @@ func (e *pairEvidence) looksLikeSenderAndReceiver() bool {
 }
 
 // guessEndFields returns the fields of a log that behave most like the ends of messages, if any do.
-func (r *messageFinder) guessEndFields(lines []logLine) (best trace.FieldPair, isDirected bool) {
+func (finder *messageFinder) guessEndFields(lines []logLine) (best trace.FieldPair, isDirected bool) {
 	all := map[trace.FieldPair]*pairEvidence{}
 	for _, l := range lines {
-		fields := r.layout.fieldsForLine(l)
+		fields := finder.layout.fieldsForLine(l)
 		records := []value.Value{{Kind: value.Record}}
 		for _, f := range fields.otherFields(l.object) {
 			records[0].Keys = append(records[0].Keys, value.Of(value.Text, f.Name))
@@ -115,7 +115,7 @@ func (r *messageFinder) guessEndFields(lines []logLine) (best trace.FieldPair, i
 			}
 		}
 		for _, record := range records {
-			for _, pair := range trace.ProcessFieldPairs(record, func(name string) bool { return r.processes[name] }) {
+			for _, pair := range trace.ProcessFieldPairs(record, func(name string) bool { return finder.processes[name] }) {
 				if all[pair] == nil && len(all) < maxFieldPairs {
 					all[pair] = &pairEvidence{events: [2]map[string]bool{{}, {}}, routes: map[trace.FieldPair]bool{}}
 				}

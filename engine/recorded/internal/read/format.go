@@ -118,16 +118,16 @@ func Known(content []byte) bool {
 
 // fillMissingVariables gives every state the same variables in the same order, and returns the
 // trace. It fails for a trace that is empty or too large.
-func (t *Run) fillMissingVariables(o readOptions) (*Run, error) {
-	if len(t.States) == 0 {
-		return nil, fmt.Errorf("this file of %s has no states: let the checker print the whole trace", t.Tool)
+func (r *Run) fillMissingVariables(o readOptions) (*Run, error) {
+	if len(r.States) == 0 {
+		return nil, fmt.Errorf("this file of %s has no states: let the checker print the whole trace", r.Tool)
 	}
-	if t.Journal != nil {
-		return t.finishLog(o)
+	if r.Journal != nil {
+		return r.finishLog(o)
 	}
 	at := map[string]int{}
 	var names []string
-	for _, s := range t.States {
+	for _, s := range r.States {
 		for _, v := range s.Vars {
 			if _, known := at[v.Name]; !known {
 				at[v.Name] = len(names)
@@ -135,14 +135,14 @@ func (t *Run) fillMissingVariables(o readOptions) (*Run, error) {
 			}
 		}
 	}
-	if err := o.checkSize(len(t.States), len(names)); err != nil {
+	if err := o.checkSize(len(r.States), len(names)); err != nil {
 		return nil, err
 	}
 	if len(names) == 0 {
-		return nil, fmt.Errorf("the states of this file of %s have no variables", t.Tool)
+		return nil, fmt.Errorf("the states of this file of %s have no variables", r.Tool)
 	}
-	for i := range t.States {
-		s := &t.States[i]
+	for i := range r.States {
+		s := &r.States[i]
 		if len(s.Vars) == len(names) && hasVariableOrder(s.Vars, names) {
 			continue
 		}
@@ -155,8 +155,8 @@ func (t *Run) fillMissingVariables(o readOptions) (*Run, error) {
 		}
 		s.Vars = vars
 	}
-	t.FindStableKeys()
-	return t, nil
+	r.FindStableKeys()
+	return r, nil
 }
 
 func hasVariableOrder(vars []trace.Var, names []string) bool {

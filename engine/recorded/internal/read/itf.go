@@ -112,7 +112,7 @@ func readITFTypes(meta value.Value) map[string]string {
 }
 
 // warnOfMissingIndexes warns if the states' own indexes show that some are missing.
-func (t *Run) warnOfMissingIndexes(states []value.Value) {
+func (r *Run) warnOfMissingIndexes(states []value.Value) {
 	indexed := Run{Trace: trace.Trace{States: make([]trace.State, len(states))}}
 	for i, s := range states {
 		n, err := strconv.Atoi(trace.NestedField(s, "#meta", "index").Text)
@@ -122,11 +122,11 @@ func (t *Run) warnOfMissingIndexes(states []value.Value) {
 		indexed.States[i].Number = n
 	}
 	indexed.warnOfMissingStates(1) // some tools count from 1
-	t.warn(indexed.Warnings...)
-	t.LacksBeginning = indexed.LacksBeginning
-	if t.LacksBeginning {
+	r.warn(indexed.Warnings...)
+	r.LacksBeginning = indexed.LacksBeginning
+	if r.LacksBeginning {
 		for _, s := range indexed.States {
-			t.itfIndexes = append(t.itfIndexes, s.Number)
+			r.itfIndexes = append(r.itfIndexes, s.Number)
 		}
 	}
 }
@@ -170,19 +170,19 @@ const (
 
 // addRecordedStates adds a state for each record of Quint or Apalache. params name the constants,
 // which only the first record needs to have.
-func (t *Run) addRecordedStates(records, params []value.Value) {
+func (r *Run) addRecordedStates(records, params []value.Value) {
 	names := shortVariableNames(records)
 	isParam := map[string]bool{}
 	for _, p := range params {
 		isParam[names[p.Text]] = true
 	}
-	t.fullNames = map[string]string{}
+	r.fullNames = map[string]string{}
 	for full, name := range names {
-		t.fullNames[name] = full
+		r.fullNames[name] = full
 	}
 	var constants []trace.Var
 	for n, record := range records {
-		s := t.recordedState(n, record, names)
+		s := r.recordedState(n, record, names)
 		isConstant := func(v trace.Var) bool { return isParam[v.Name] }
 		hasRoom := len(constants) <= maxVariables && n*len(constants) <= maxTraceValues
 		if n == 0 {
@@ -190,14 +190,14 @@ func (t *Run) addRecordedStates(records, params []value.Value) {
 		} else if hasRoom && !slices.ContainsFunc(s.Vars, isConstant) {
 			s.Vars = append(s.Vars, constants...)
 		}
-		t.States = append(t.States, s)
+		r.States = append(r.States, s)
 	}
 }
 
-func (t *Run) recordedState(n int, record value.Value, names map[string]string) trace.State {
+func (r *Run) recordedState(n int, record value.Value, names map[string]string) trace.State {
 	s := trace.State{Number: n}
 	var late []trace.Var // these go last, because the keys of settings contain the positions of the others
-	t.toolVars = append(t.toolVars, nil)
+	r.toolVars = append(r.toolVars, nil)
 	for i, key := range record.Keys {
 		v := trace.Var{Name: names[key.Text], Value: record.Items[i]}
 		switch key.Text {
@@ -210,17 +210,17 @@ func (t *Run) recordedState(n int, record value.Value, names map[string]string) 
 				late = append(late, v)
 				continue
 			}
-			t.toolVars[n] = append(t.toolVars[n], v)
+			r.toolVars[n] = append(r.toolVars[n], v)
 			if n > 0 && v.Value.Text != "init" {
 				s.Action.Name = v.Value.Text
 			}
 		case picksField:
 			s.Action.Picks = formatChosenValues(v.Value)
-			t.toolVars[n] = append(t.toolVars[n], v)
+			r.toolVars[n] = append(r.toolVars[n], v)
 		case oldPicksField:
 			s.Action.Picks = formatChosenValues(v.Value)
 			s.Vars = append(s.Vars, v)
-			t.markHelperVariable(v.Name)
+			r.markHelperVariable(v.Name)
 		default:
 			s.Vars = append(s.Vars, v)
 		}

@@ -31,7 +31,7 @@ var (
 )
 
 // lacksVerdict reports whether a trace is in ITF, and its content says nothing about a property.
-func (t *Run) lacksVerdict() bool { return t.lacksStatus && t.Finding.Kind != Property }
+func (r *Run) lacksVerdict() bool { return r.lacksStatus && r.Finding.Kind != Property }
 
 func (c *fileCollection) hasExampleName() bool {
 	name := strings.ToLower(path.Base(c.name))
@@ -75,14 +75,14 @@ func (c *fileCollection) keepStoredVerdict(marker string) (found bool) {
 	return found
 }
 
-func (t *Run) setVerdictOfMarker(marker string) {
-	t.Finding.Kind = Unjudged
-	t.Note = ""
-	t.MayViolate = marker == uncertainMarker
+func (r *Run) setVerdictOfMarker(marker string) {
+	r.Finding.Kind = Unjudged
+	r.Note = ""
+	r.MayViolate = marker == uncertainMarker
 	switch marker {
 	case "":
-		t.Finding.Kind = Unsaid
+		r.Finding.Kind = Unsaid
 	case exampleMarker:
-		t.Note = "Apalache gives this name to a run without a violation."
+		r.Note = "Apalache gives this name to a run without a violation."
 	}
 }

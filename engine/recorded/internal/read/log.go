@@ -205,8 +205,8 @@ func (r *logReader) writeLineFields(l logLine, rest []field) {
 }
 
 // finishLog checks the size of a log that has been read, and fills in its first state.
-func (t *Run) finishLog(o readOptions) (*Run, error) {
-	j := t.Journal
+func (r *Run) finishLog(o readOptions) (*Run, error) {
+	j := r.Journal
 	if err := o.checkSize(1, len(j.Fields)); err != nil {
 		return nil, err
 	}
@@ -214,20 +214,20 @@ func (t *Run) finishLog(o readOptions) (*Run, error) {
 		return nil, fmt.Errorf("this log has %d fields for each of %d processes, and at most %d values can be shown at once: leave out fields, or choose another field with --process",
 			len(j.Fields), len(j.Processes), maxLogCells)
 	}
-	t.States[0].Vars = t.VarsAt(0)
-	t.FindStableKeys()
-	return t, nil
+	r.States[0].Vars = r.VarsAt(0)
+	r.FindStableKeys()
+	return r, nil
 }
 
 // expandLogStates gives every state of a log its variables, as the callers of [FirstRun] expect.
-func (t *Run) expandLogStates(o readOptions) (*Run, error) {
-	j := t.Journal
+func (r *Run) expandLogStates(o readOptions) (*Run, error) {
+	j := r.Journal
 	if j == nil {
-		return t, nil
+		return r, nil
 	}
-	if err := o.checkSize(len(t.States), len(j.Fields)); err != nil {
+	if err := o.checkSize(len(r.States), len(j.Fields)); err != nil {
 		return nil, err
 	}
-	t.FillLogStates()
-	return t, nil
+	r.FillLogStates()
+	return r, nil
 }

@@ -62,8 +62,8 @@ func clockOfLine(j *trace.Journal, state int) (found lineClock) {
 }
 
 // CauseFinder returns the function for [engine.Scenario.Causes], or nil if the run is not a log.
-func (t *Run) CauseFinder() func(step int) ([]int, bool) {
-	j := t.Journal
+func (r *Run) CauseFinder() func(step int) ([]int, bool) {
+	j := r.Journal
 	if j == nil {
 		return nil
 	}
@@ -73,7 +73,7 @@ func (t *Run) CauseFinder() func(step int) ([]int, bool) {
 	}
 	byProcess := sync.OnceValue(func() [][]stampedLine {
 		all := make([][]stampedLine, max(1, len(j.Processes)))
-		for state := 1; state < len(t.States); state++ {
+		for state := 1; state < len(r.States); state++ {
 			if c := clockOfLine(j, state); c != nil {
 				process, _ := j.LineAt(state)
 				all[process] = append(all[process], stampedLine{state, c})
@@ -82,7 +82,7 @@ func (t *Run) CauseFinder() func(step int) ([]int, bool) {
 		return all
 	})
 	return func(step int) (causes []int, ok bool) {
-		if step < 1 || step >= len(t.States) {
+		if step < 1 || step >= len(r.States) {
 			return nil, false
 		}
 		clock := clockOfLine(j, step)

@@ -33,23 +33,23 @@ var (
 )
 
 // fieldsForLine returns the fields that have the process and the event of one line.
-func (y logLayout) fieldsForLine(l logLine) Fields {
-	f := y.Fields
-	if y.receiver == "" || !y.isGuessed {
+func (layout logLayout) fieldsForLine(l logLine) Fields {
+	f := layout.Fields
+	if layout.receiver == "" || !layout.isGuessed {
 		return f
 	}
 	switch {
-	case !y.isMessage(l) && y.fallbackProcessField != "":
-		f.Process = y.fallbackProcessField
-	case y.hasReceipts && y.isMessage(l) && receivingEvent.MatchString(fieldText(l, f.Event)):
-		f.Process = y.receiver
+	case !layout.isMessage(l) && layout.fallbackProcessField != "":
+		f.Process = layout.fallbackProcessField
+	case layout.hasReceipts && layout.isMessage(l) && receivingEvent.MatchString(fieldText(l, f.Event)):
+		f.Process = layout.receiver
 	}
 	return f
 }
 
-func (y logLayout) isMessage(l logLine) bool {
-	to, _ := lookupPath(l.object, y.receiver)
-	return (to.Text != "" || isListOfNames(to)) && fieldText(l, y.Process) != ""
+func (layout logLayout) isMessage(l logLine) bool {
+	to, _ := lookupPath(l.object, layout.receiver)
+	return (to.Text != "" || isListOfNames(to)) && fieldText(l, layout.Process) != ""
 }
 
 // fieldText returns the text of a field without members, or "".
@@ -60,14 +60,14 @@ func fieldText(l logLine, path string) string {
 
 // keepEventLines returns the lines that have the process and the event, and warnings about the
 // others.
-func (y logLayout) keepEventLines(lines []logLine) (kept []logLine, warnings []string) {
+func (layout logLayout) keepEventLines(lines []logLine) (kept []logLine, warnings []string) {
 	var noProcess, noEvent faultList
 	for _, l := range lines {
-		f := y.fieldsForLine(l)
+		f := layout.fieldsForLine(l)
 		_, hasProcess := lookupPath(l.object, f.Process)
 		_, hasEvent := lookupPath(l.object, f.Event)
 		switch {
-		case !hasProcess && f.Process != "" && !y.hasWholeStates:
+		case !hasProcess && f.Process != "" && !layout.hasWholeStates:
 			noProcess.addLine(l)
 		case !hasEvent && f.Event != "":
 			noEvent.addLine(l)
@@ -75,8 +75,8 @@ func (y logLayout) keepEventLines(lines []logLine) (kept []logLine, warnings []s
 			kept = append(kept, l)
 		}
 	}
-	warnings = noProcess.leftOutWarning("no field " + y.Process + " for the process")
-	warnings = append(warnings, noEvent.leftOutWarning("no field "+y.Event+" for the event")...)
+	warnings = noProcess.leftOutWarning("no field " + layout.Process + " for the process")
+	warnings = append(warnings, noEvent.leftOutWarning("no field "+layout.Event+" for the event")...)
 	return kept, warnings
 }
 
@@ -207,21 +207,21 @@ func senderOrReceiverIn(record value.Value, names []string) value.Value {
 
 // describe returns a sentence that names the fields of the processes and the events, and says if
 // they are guessed.
-func (y logLayout) describe(guessed bool) string {
+func (layout logLayout) describe(guessed bool) string {
 	process := "No field is taken for the process"
 	event := "no field names an event"
 	switch {
-	case y.hasWholeStates:
+	case layout.hasWholeStates:
 		process = "Each line is the whole system's state"
-	case y.receiver != "":
-		process = "A line is a message from " + y.Process + " to " + y.receiver
-	case y.Process == prefixField:
+	case layout.receiver != "":
+		process = "A line is a message from " + layout.Process + " to " + layout.receiver
+	case layout.Process == prefixField:
 		process = "Processes are named before each object"
-	case y.Process != "":
-		process = "Processes are in the field " + y.Process
+	case layout.Process != "":
+		process = "Processes are in the field " + layout.Process
 	}
-	if y.Event != "" {
-		event = "events are in " + y.Event
+	if layout.Event != "" {
+		event = "events are in " + layout.Event
 	}
 	text := process + ", and " + event + "."
 	if guessed {

@@ -63,17 +63,17 @@ type logLine struct {
 }
 
 // addLine adds the position of an object, with its file if there are several.
-func (t *faultList) addLine(l logLine) {
+func (f *faultList) addLine(l logLine) {
 	switch {
 	case l.file.name != "" && l.entry > 0:
-		t.addName(fmt.Sprintf("%d (entry %d) of %s", l.number, l.entry, l.file.name))
+		f.addName(fmt.Sprintf("%d (entry %d) of %s", l.number, l.entry, l.file.name))
 	case l.file.name != "":
-		t.addName(fmt.Sprintf("%d of %s", l.number, l.file.name))
+		f.addName(fmt.Sprintf("%d of %s", l.number, l.file.name))
 	case l.entry > 0:
-		t.inEntries = true
-		t.addNumber(l.entry)
+		f.inEntries = true
+		f.addNumber(l.entry)
 	default:
-		t.addNumber(l.number)
+		f.addNumber(l.number)
 	}
 }
 

@@ -51,10 +51,10 @@ func (m *loggedMessage) pairID() string {
 }
 
 // LoggedTransits returns the messages in the line of a log that leads to a state.
-func (t *Run) LoggedTransits(state int) []engine.Transit {
+func (r *Run) LoggedTransits(state int) []engine.Transit {
 	phases := [...]engine.Phase{logsSending: engine.Sent, logsReceipt: engine.Received, logsLoss: engine.Lost, logsDelivery: engine.Delivered}
 	var all []engine.Transit
-	for _, m := range t.messages[state] {
+	for _, m := range r.messages[state] {
 		ends := engine.Message{From: m.from, To: m.to, Text: m.text()}
 		all = append(all, engine.Transit{Message: ends, Phase: phases[m.role], Label: cmp.Or(m.sending, &m).label, ID: m.pairID()})
 	}
@@ -109,27 +109,27 @@ func findMessages(lines []logLine, layout logLayout) *messageFinder {
 }
 
 // fillMessages sets the messages of all lines, and reports whether there are any.
-func (r *messageFinder) fillMessages(lines []logLine) (hasMessages bool) {
-	r.isState = map[string]bool{}
-	r.habits = habits{roles: map[occasion]messageRole{}, inBroadcasts: map[string]bool{}}
+func (finder *messageFinder) fillMessages(lines []logLine) (hasMessages bool) {
+	finder.isState = map[string]bool{}
+	finder.habits = habits{roles: map[occasion]messageRole{}, inBroadcasts: map[string]bool{}}
 	for _, l := range lines {
-		rest := r.layout.fieldsForLine(l).otherFields(l.object)
-		if !slices.ContainsFunc(rest, r.namesEnd) {
+		rest := finder.layout.fieldsForLine(l).otherFields(l.object)
+		if !slices.ContainsFunc(rest, finder.namesEnd) {
 			for _, f := range rest {
-				r.isState[f.path] = true
+				finder.isState[f.path] = true
 			}
 		}
 	}
 	fill := func() {
-		r.copiedBytes = 0
+		finder.copiedBytes = 0
 		for i, l := range lines {
-			fields := r.layout.fieldsForLine(l)
+			fields := finder.layout.fieldsForLine(l)
 			event, _ := lookupPath(l.object, fields.Event)
-			lines[i].messages = r.messagesOfLine(l, event.Name(), fields.otherFields(l.object))
+			lines[i].messages = finder.messagesOfLine(l, event.Name(), fields.otherFields(l.object))
 		}
 	}
 	fill()
-	if r.needsHabits { // they are known only now
+	if finder.needsHabits { // they are known only now
 		fill()
 	}
 	return slices.ContainsFunc(lines, func(l logLine) bool { return len(l.messages) > 0 })
@@ -137,9 +137,9 @@ func (r *messageFinder) fillMessages(lines []logLine) (hasMessages bool) {
 
 // messagesOfLine returns the messages of a log line. These are the records in it that name a sender and a receiver.
 // If there are none, the line itself may be a message.
-func (r *messageFinder) messagesOfLine(l logLine, event string, rest []field) []loggedMessage {
+func (finder *messageFinder) messagesOfLine(l logLine, event string, rest []field) []loggedMessage {
 	var all []loggedMessage
-	own := r.messagesInOwnFields(l, event, rest)
+	own := finder.messagesInOwnFields(l, event, rest)
 	for _, f := range rest {
 		records := []value.Value{f.Value}
 		if f.Value.Kind == value.Sequence {
@@ -149,15 +149,15 @@ func (r *messageFinder) messagesOfLine(l logLine, event string, rest []field) []
 			if body.Kind != value.Record {
 				continue
 			}
-			m := loggedMessage{from: senderOrReceiverIn(body, r.ends.Senders).Text, body: body}
-			r.address(&m, senderOrReceiverIn(body, r.ends.Receivers))
-			for _, m := range r.route(m, l.process, occasion{event, f.path}) {
-				m.label = trace.MessageLabel(removeEndFields(r.ends, body))
+			m := loggedMessage{from: senderOrReceiverIn(body, finder.ends.Senders).Text, body: body}
+			finder.address(&m, senderOrReceiverIn(body, finder.ends.Receivers))
+			for _, m := range finder.route(m, l.process, occasion{event, f.path}) {
+				m.label = trace.MessageLabel(removeEndFields(finder.ends, body))
 				all = append(all, m)
 			}
 		}
 	}
-	if own != nil && (len(all) == 0 || r.layout.isMessage(l)) {
+	if own != nil && (len(all) == 0 || finder.layout.isMessage(l)) {
 		return own
 	}
 	return all
@@ -165,10 +165,10 @@ func (r *messageFinder) messagesOfLine(l logLine, event string, rest []field) []
 
 // messagesInOwnFields returns the message whose ends stand among the fields of a line, once for each receiver. One
 // end is enough if it is a process.
-func (r *messageFinder) messagesInOwnFields(l logLine, event string, rest []field) []loggedMessage {
-	from, to := r.senderAndReceiverOfLine(l, event, rest)
+func (finder *messageFinder) messagesInOwnFields(l logLine, event string, rest []field) []loggedMessage {
+	from, to := finder.senderAndReceiverOfLine(l, event, rest)
 	m := loggedMessage{from: from, body: value.Value{Kind: value.Record}, isLoose: true}
-	r.address(&m, to)
+	finder.address(&m, to)
 	hasReceiver := m.to != "" || m.group != nil
 	if from == "" && !hasReceiver {
 		return nil
@@ -179,32 +179,32 @@ func (r *messageFinder) messagesInOwnFields(l logLine, event string, rest []fiel
 			m.isLoose = false
 			break
 		}
-		if !r.namesEnd(f) && !trace.ContainsFold(trace.StampFields, f.Name) && !r.isState[f.path] {
+		if !finder.namesEnd(f) && !trace.ContainsFold(trace.StampFields, f.Name) && !finder.isState[f.path] {
 			m.body.Keys = append(m.body.Keys, value.Of(value.Text, f.Name))
 			m.body.Items = append(m.body.Items, f.Value)
 		}
 	}
-	isMessage := r.layout.isMessage(l)
+	isMessage := finder.layout.isMessage(l)
 	m.label = cmp.Or(directionWord.ReplaceAllString(event, ""), trace.MessageLabel(m.body))
-	if isMessage && !r.layout.hasReceipts {
+	if isMessage && !finder.layout.hasReceipts {
 		m.label = event
 	}
 	if kind, ok := trace.FindTypeField(m.body); ok {
 		m.label = trace.SummarizeValue(m.body.Items[kind], trace.MaxSummary)
 	}
-	if isMessage && !r.layout.hasReceipts && !droppingEvent.MatchString(event) {
+	if isMessage && !finder.layout.hasReceipts && !droppingEvent.MatchString(event) {
 		m.role = logsDelivery
-		return r.forEachReceiver(m)
+		return finder.forEachReceiver(m)
 	}
 	process := l.process
 	at := occasion{event: event}
 	if from == "" || !hasReceiver {
-		isPeer := r.processes[from+m.to] || m.group != nil && (!m.group.HasMembers() || r.listsProcess(*m.group))
+		isPeer := finder.processes[from+m.to] || m.group != nil && (!m.group.HasMembers() || finder.listsProcess(*m.group))
 		namesOwnEnd := from == process || m.mayGoTo(process)
-		if role := r.habits.roleAt(at); namesOwnEnd && (hasReceiver && role == logsReceipt || !hasReceiver && role == logsSending) {
+		if role := finder.habits.roleAt(at); namesOwnEnd && (hasReceiver && role == logsReceipt || !hasReceiver && role == logsSending) {
 			return nil // the other end is missing
 		}
-		isTold := !m.isLoose || r.ends.IsNamed || directionWord.MatchString(event) || m.group != nil && broadcastEvent.MatchString(event)
+		isTold := !m.isLoose || finder.ends.IsNamed || directionWord.MatchString(event) || m.group != nil && broadcastEvent.MatchString(event)
 		if !isPeer || !isTold {
 			return nil
 		}
@@ -216,21 +216,21 @@ func (r *messageFinder) messagesInOwnFields(l logLine, event string, rest []fiel
 	if isMessage && receivingEvent.MatchString(event) && m.group == nil {
 		process = m.to
 	}
-	return r.route(m, process, at)
+	return finder.route(m, process, at)
 }
 
 // senderAndReceiverOfLine returns the sender and the receiver that a line names in its own fields.
 // Either may be empty.
-func (r *messageFinder) senderAndReceiverOfLine(l logLine, event string, rest []field) (from string, to value.Value) {
-	if r.layout.isMessage(l) {
-		to, _ = lookupPath(l.object, r.layout.receiver)
-		return fieldText(l, r.layout.Process), to
+func (finder *messageFinder) senderAndReceiverOfLine(l logLine, event string, rest []field) (from string, to value.Value) {
+	if finder.layout.isMessage(l) {
+		to, _ = lookupPath(l.object, finder.layout.receiver)
+		return fieldText(l, finder.layout.Process), to
 	}
 	for _, f := range rest {
-		if !r.namesEnd(f) {
+		if !finder.namesEnd(f) {
 			continue
 		}
-		if matchesEndName(f.Name, r.ends.Senders) && (!matchesEndName(f.Name, r.ends.Receivers) || receivingEvent.MatchString(event)) {
+		if matchesEndName(f.Name, finder.ends.Senders) && (!matchesEndName(f.Name, finder.ends.Receivers) || receivingEvent.MatchString(event)) {
 			from = cmp.Or(from, f.Value.Text)
 		} else if to.Text == "" {
 			to = f.Value
@@ -241,19 +241,19 @@ func (r *messageFinder) senderAndReceiverOfLine(l logLine, event string, rest []
 
 // admitProcess reports whether a name belongs to a process. Up to a limit, it also accepts and remembers a new name
 // that has no line of its own, such as a client.
-func (r *messageFinder) admitProcess(name string) bool {
-	if r.processes[name] || slices.Contains(r.silent, name) {
+func (finder *messageFinder) admitProcess(name string) bool {
+	if finder.processes[name] || slices.Contains(finder.silent, name) {
 		return true
 	}
 	limit := trace.MaxSilentProcesses
-	if r.layout.receiver != "" {
+	if finder.layout.receiver != "" {
 		limit = trace.MaxGuessedProcesses
 	} else if trace.IsNumber(name) { // a number is not a new process: etcd, for example, writes 0 for nobody
 		return false
 	}
-	if trace.IsPlaceholderName(name) || len(r.silent) >= limit {
+	if trace.IsPlaceholderName(name) || len(finder.silent) >= limit {
 		return false
 	}
-	r.silent = append(r.silent, name)
+	finder.silent = append(finder.silent, name)
 	return true
 }

@@ -94,7 +94,7 @@ var (
 
 // findBetterProcessField returns a field that keeps nodes apart which the current one would join, or else current.
 // That may be empty.
-func (y logLayout) findBetterProcessField(lines []logLine, current string) string {
+func (layout logLayout) findBetterProcessField(lines []logLine, current string) string {
 	best, names := current, readColumn(lines, current)
 	isUsable := func(path string, c column) bool {
 		return c.hasSeveralValues() && 2*c.count() > cmp.Or(names.count(), len(lines)) && !c.looksLikeRequestID(path)
@@ -102,15 +102,15 @@ func (y logLayout) findBetterProcessField(lines []logLine, current string) strin
 	// The log of a single node may name its peers, or send messages under its own name.
 	namesNode := current != "" && !isNamedLike(current, localNames...) && !isNamedLike(current, placeNames...)
 	isEnd := func(path string) bool { return slices.Contains(readColumn(lines, path), cmp.Or(names...)) }
-	for _, path := range y.processFields {
-		if names.hasSeveralValues() || namesNode && slices.ContainsFunc(y.endPaths, isEnd) {
+	for _, path := range layout.processFields {
+		if names.hasSeveralValues() || namesNode && slices.ContainsFunc(layout.endPaths, isEnd) {
 			break
 		}
 		if c := readColumn(lines, path); isUsable(path, c) && !(namesNode && isNamedLike(path, "peer", "id")) {
 			best, names = path, c
 		}
 	}
-	for _, path := range slices.Concat(y.placeFields, []string{prefixField}) {
+	for _, path := range slices.Concat(layout.placeFields, []string{prefixField}) {
 		if names.hasSeveralValues() && !isNamedLike(best, localNames...) {
 			break
 		}
@@ -127,9 +127,9 @@ func (y logLayout) findBetterProcessField(lines []logLine, current string) strin
 }
 
 // explainMissingProcess returns a warning if a log has no processes only because they would be too many.
-func (y logLayout) explainMissingProcess(lines []logLine) []string {
-	for _, path := range y.processFields {
-		if y.Process == "" && !isNamedLike(path, "id") && readColumn(lines, path).countValues() > maxLogProcesses {
+func (layout logLayout) explainMissingProcess(lines []logLine) []string {
+	for _, path := range layout.processFields {
+		if layout.Process == "" && !isNamedLike(path, "id") && readColumn(lines, path).countValues() > maxLogProcesses {
 			return []string{"The field " + path + " has more than 1,000 values, which are too many for processes. All lines are read as those of one."}
 		}
 	}

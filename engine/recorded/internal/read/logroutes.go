@@ -29,25 +29,25 @@ func isListOfNames(v value.Value) bool {
 }
 
 // isGroup reports whether the receiver of a message is a list of names, or a word for all processes.
-func (r *messageFinder) isGroup(to value.Value) bool {
+func (finder *messageFinder) isGroup(to value.Value) bool {
 	if isListOfNames(to) {
-		return to.Items[0].Kind == value.Text || r.listsProcess(to) || r.layout.receiver != ""
+		return to.Items[0].Kind == value.Text || finder.listsProcess(to) || finder.layout.receiver != ""
 	}
-	return trace.ContainsFold([]string{"*", "all", "broadcast"}, to.Text) && !r.processes[to.Text]
+	return trace.ContainsFold([]string{"*", "all", "broadcast"}, to.Text) && !finder.processes[to.Text]
 }
 
-func (r *messageFinder) listsProcess(list value.Value) bool {
-	return slices.ContainsFunc(list.Items, func(name value.Value) bool { return r.processes[name.Text] })
+func (finder *messageFinder) listsProcess(list value.Value) bool {
+	return slices.ContainsFunc(list.Items, func(name value.Value) bool { return finder.processes[name.Text] })
 }
 
 // namesEnd reports whether a field of a line names the sender, the receiver or several receivers.
-func (r *messageFinder) namesEnd(f field) bool {
-	return isEndField(r.ends, f) || matchesEndName(f.Name, r.ends.Receivers) && r.isGroup(f.Value)
+func (finder *messageFinder) namesEnd(f field) bool {
+	return isEndField(finder.ends, f) || matchesEndName(f.Name, finder.ends.Receivers) && finder.isGroup(f.Value)
 }
 
 // address sets the receiver of a message, or its group of receivers.
-func (r *messageFinder) address(m *loggedMessage, to value.Value) {
-	if r.isGroup(to) {
+func (finder *messageFinder) address(m *loggedMessage, to value.Value) {
+	if finder.isGroup(to) {
 		m.group = &to
 	} else {
 		m.to = to.Text
@@ -56,17 +56,17 @@ func (r *messageFinder) address(m *loggedMessage, to value.Value) {
 
 // route marks a message in the line of a process as sent, received or lost. It returns it once for each receiver that
 // the line is about, or nil if it is no message.
-func (r *messageFinder) route(m loggedMessage, process string, at occasion) []loggedMessage {
+func (finder *messageFinder) route(m loggedMessage, process string, at occasion) []loggedMessage {
 	if m.from == "" || m.from == m.to && m.from != process {
 		return nil
 	}
-	r.needsHabits = r.needsHabits || m.group != nil || m.from == m.to
+	finder.needsHabits = finder.needsHabits || m.group != nil || m.from == m.to
 	isSender, isReceiver := process == m.from, m.mayGoTo(process)
 	switch {
 	case droppingEvent.MatchString(at.event):
 		m.role = logsLoss
 	case isSender && isReceiver:
-		m.role = r.habits.roleAt(at)
+		m.role = finder.habits.roleAt(at)
 	case isSender:
 		m.role = logsSending
 	case isReceiver:
@@ -79,11 +79,11 @@ func (r *messageFinder) route(m loggedMessage, process string, at occasion) []lo
 	} else if m.role == unclearRole {
 		m.role = logsSending
 	}
-	r.habits.learn(m, process, at)
+	finder.habits.learn(m, process, at)
 	if m.role == logsReceipt || isReceiver && !isSender {
 		m.to = process
 	}
-	return r.forEachReceiver(m)
+	return finder.forEachReceiver(m)
 }
 
 // mayGoTo reports whether a process is the receiver of a message, or in its group.
@@ -101,30 +101,30 @@ const (
 )
 
 // warnings says if messages are missing because of that limit.
-func (r *messageFinder) warnings() []string {
-	if r.copiedBytes <= maxCopiedBytes {
+func (finder *messageFinder) warnings() []string {
+	if finder.copiedBytes <= maxCopiedBytes {
 		return nil
 	}
 	return []string{"This log has too many messages to several receivers, so the later ones are not drawn as sent."}
 }
 
 // forEachReceiver returns a copy of a message for each receiver that is a process.
-func (r *messageFinder) forEachReceiver(m loggedMessage) (all []loggedMessage) {
-	if !r.admitProcess(m.from) {
+func (finder *messageFinder) forEachReceiver(m loggedMessage) (all []loggedMessage) {
+	if !finder.admitProcess(m.from) {
 		return nil
 	}
 	receivers := []string{m.to}
 	if m.to == "" && m.group != nil {
-		if r.copiedBytes > maxCopiedBytes {
+		if finder.copiedBytes > maxCopiedBytes {
 			return nil
 		}
-		receivers = r.membersOfGroup(m)
-		if r.copiedBytes += len(receivers) * (bytesPerCopy + len(m.text())); r.copiedBytes > maxCopiedBytes {
+		receivers = finder.membersOfGroup(m)
+		if finder.copiedBytes += len(receivers) * (bytesPerCopy + len(m.text())); finder.copiedBytes > maxCopiedBytes {
 			return nil
 		}
 	}
 	for _, m.to = range receivers {
-		if r.admitProcess(m.to) {
+		if finder.admitProcess(m.to) {
 			all = append(all, m)
 		}
 	}
@@ -133,18 +133,18 @@ func (r *messageFinder) forEachReceiver(m loggedMessage) (all []loggedMessage) {
 
 // membersOfGroup returns the receivers of a message to several. If a log has the receipts of messages to all, they
 // leave out the processes that never take part in one, such as clients.
-func (r *messageFinder) membersOfGroup(m loggedMessage) (names []string) {
+func (finder *messageFinder) membersOfGroup(m loggedMessage) (names []string) {
 	for _, name := range m.group.Items {
 		names = append(names, name.Text)
 	}
 	if names != nil {
 		return names
 	}
-	all := r.processes
-	if r.habits.logsOthersReceipt {
-		all = r.habits.inBroadcasts
+	all := finder.processes
+	if finder.habits.logsOthersReceipt {
+		all = finder.habits.inBroadcasts
 	}
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(name string) bool { return name == m.from && !r.habits.logsOwnReceipt })
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(name string) bool { return name == m.from && !finder.habits.logsOwnReceipt })
 }
 
 // learn notes a message with its role in the line of a process.

@@ -9,10 +9,10 @@ import (
 )
 
 // WithWholeStates returns a log in which each line sets the values of the whole system, not those of its process.
-func (t *Run) WithWholeStates() *Run {
-	whole := *t
-	whole.Journal = t.Journal.WithoutProcesses()
-	whole.States = slices.Clone(t.States)
+func (r *Run) WithWholeStates() *Run {
+	whole := *r
+	whole.Journal = r.Journal.WithoutProcesses()
+	whole.States = slices.Clone(r.States)
 	whole.States[0].Vars = whole.VarsAt(0)
 	whole.FindStableKeys()
 	return &whole
@@ -20,9 +20,9 @@ func (t *Run) WithWholeStates() *Run {
 
 // suggestWholeStates warns if the lines of one process have the current values of others. Their changes would be
 // credited to the wrong process.
-func (t *Run) suggestWholeStates() {
+func (r *Run) suggestWholeStates() {
 	const linesSampled = 2000
-	j := t.Journal
+	j := r.Journal
 	if len(j.Processes) < 2 {
 		return
 	}
@@ -30,7 +30,7 @@ func (t *Run) suggestWholeStates() {
 	for i, name := range j.Processes {
 		s.positions[name.Text] = i
 	}
-	for state := 1; state < min(len(t.States), linesSampled); state++ {
+	for state := 1; state < min(len(r.States), linesSampled); state++ {
 		writer, fields := j.LineAt(state)
 		for _, field := range fields {
 			s.visit(j.Fields[field], j.LineValue(int(field), state), writer, maxFieldDepth)
@@ -39,10 +39,10 @@ func (t *Run) suggestWholeStates() {
 	for _, path := range s.paths {
 		// A step may change the value of another process too, but a node's own view of others lags more often.
 		if table := s.tables[path]; table.echoes > table.conflicts {
-			t.warn("The field " + path + " seems to have the values of all processes. With no processes (--process none), " +
+			r.warn("The field " + path + " seems to have the values of all processes. With no processes (--process none), " +
 				"each line is read as the whole system's state, and no step shows the changes of another.")
-			t.MayHaveWholeStates = true
-			t.isRegrouped = true
+			r.MayHaveWholeStates = true
+			r.isRegrouped = true
 			return
 		}
 	}

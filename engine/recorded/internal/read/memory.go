@@ -136,17 +136,17 @@ func (o readOptions) reserveMemoryForValues(values int) error {
 
 // countMissingValues returns how many values must be filled in to give every state every variable.
 // It returns 0 for a trace that checkSize refuses anyway.
-func (t *Run) countMissingValues(o readOptions) int {
+func (r *Run) countMissingValues(o readOptions) int {
 	names := map[string]bool{}
 	given := 0
-	for _, s := range t.States {
+	for _, s := range r.States {
 		given += len(s.Vars)
 		for _, v := range s.Vars {
 			names[v.Name] = true
 		}
 	}
-	if o.checkSize(len(t.States), len(names)) != nil {
+	if o.checkSize(len(r.States), len(names)) != nil {
 		return 0
 	}
-	return len(t.States)*len(names) - given
+	return len(r.States)*len(names) - given
 }

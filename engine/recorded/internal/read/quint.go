@@ -127,7 +127,7 @@ func newQuintTrace(records []value.Value, numbers []int) *Run {
 }
 
 // readQuintVerdict reads the text after the states.
-func (t *Run) readQuintVerdict(closing string) {
+func (r *Run) readQuintVerdict(closing string) {
 	var properties []string
 	var message string
 	for line := range strings.Lines(closing) {
@@ -141,21 +141,21 @@ func (t *Run) readQuintVerdict(closing string) {
 	isUnexplainedViolation := message == "" && strings.Contains(closing, "[violation]")
 	switch {
 	case strings.Contains(message, "deadlock"):
-		t.Finding.Kind = Deadlock
-		if !t.IsCut {
-			t.Ends = trace.Deadlocked
+		r.Finding.Kind = Deadlock
+		if !r.IsCut {
+			r.Ends = trace.Deadlocked
 		}
 	case properties != nil || strings.Contains(message, "Invariant violated") || isUnexplainedViolation:
-		t.Finding = Finding{Kind: Invariant, Property: trace.Abbreviate(strings.Join(properties, " and "), 400)}
+		r.Finding = Finding{Kind: Invariant, Property: trace.Abbreviate(strings.Join(properties, " and "), 400)}
 	case strings.Contains(message, "found a counterexample"):
 		return // Quint does not say whether an invariant or a temporal property is violated.
 	case strings.Contains(closing, "[ok] No violation"):
-		t.Finding = Finding{Kind: Passed, Text: noViolation}
+		r.Finding = Finding{Kind: Passed, Text: noViolation}
 	case message != "":
-		t.Finding = Finding{Kind: Error, Text: message}
+		r.Finding = Finding{Kind: Error, Text: message}
 	default:
-		t.Finding.Kind = Unjudged
-		t.markCut("Quint's verdict is missing")
+		r.Finding.Kind = Unjudged
+		r.markCut("Quint's verdict is missing")
 	}
 }
 

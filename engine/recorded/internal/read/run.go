@@ -49,37 +49,37 @@ type Run struct {
 func newRun(tool string) *Run { return &Run{Trace: trace.Trace{Loop: -1}, Tool: tool} }
 
 // NumberOnPages returns the number by which a reader finds state i in the file.
-func (t *Run) NumberOnPages(i int) int {
-	if t.itfIndexes != nil {
-		return t.itfIndexes[i]
+func (r *Run) NumberOnPages(i int) int {
+	if r.itfIndexes != nil {
+		return r.itfIndexes[i]
 	}
-	return t.States[i].Number
+	return r.States[i].Number
 }
 
 // HasViolation reports whether the file presents the run as a counterexample.
-func (t *Run) HasViolation() bool {
-	return !t.Log && t.Finding.Kind != Passed && t.Finding.Kind != Unjudged
+func (r *Run) HasViolation() bool {
+	return !r.Log && r.Finding.Kind != Passed && r.Finding.Kind != Unjudged
 }
 
 // LoopStep returns [engine.Scenario.Loop].
-func (t *Run) LoopStep() *int {
-	switch t.Ends {
+func (r *Run) LoopStep() *int {
+	switch r.Ends {
 	case trace.Looping:
-		return new(t.StepsAhead + t.Loop)
+		return new(r.StepsAhead + r.Loop)
 	case trace.Stuttering:
-		return new(t.StepsAhead + t.StepCount())
+		return new(r.StepsAhead + r.StepCount())
 	}
 	return nil
 }
 
 // OriginalVars returns the variables of a state as the file has them.
-func (t *Run) OriginalVars(state int) []trace.Var {
-	if t.fullNames == nil {
-		return t.VarsAt(state)
+func (r *Run) OriginalVars(state int) []trace.Var {
+	if r.fullNames == nil {
+		return r.VarsAt(state)
 	}
-	vars := slices.Concat(t.VarsAt(state), t.toolVars[state])
+	vars := slices.Concat(r.VarsAt(state), r.toolVars[state])
 	for i, v := range vars {
-		vars[i].Name = t.fullNames[v.Name]
+		vars[i].Name = r.fullNames[v.Name]
 	}
 	return vars
 }

@@ -193,12 +193,12 @@ func readTraceModule(ctx context.Context, in source) ([]*Run, error) {
 
 // beginsWithConstants reports whether the first state only gives values to the constants, as older versions of
 // Apalache write it. The next state then has further names, and no later state changes a constant.
-func (t *Run) beginsWithConstants() bool {
-	if t.Tool != "Apalache" || len(t.States) < 2 {
+func (r *Run) beginsWithConstants() bool {
+	if r.Tool != "Apalache" || len(r.States) < 2 {
 		return false
 	}
-	first := t.States[0]
-	next := t.States[1]
+	first := r.States[0]
+	next := r.States[1]
 	if first.Number > 1 || next.Number != first.Number+1 || len(next.Vars) <= len(first.Vars) {
 		return false
 	}
@@ -206,7 +206,7 @@ func (t *Run) beginsWithConstants() bool {
 	for _, v := range first.Vars {
 		constants[v.Name] = v.Value
 	}
-	return !slices.ContainsFunc(t.States[1:], func(s trace.State) bool {
+	return !slices.ContainsFunc(r.States[1:], func(s trace.State) bool {
 		kept := 0
 		for _, v := range s.Vars {
 			if constant, ok := constants[v.Name]; ok && constant.Equal(v.Value) {
@@ -218,11 +218,11 @@ func (t *Run) beginsWithConstants() bool {
 }
 
 // skipConstants removes the first state. No value is lost, because the others repeat the constants.
-func (t *Run) skipConstants() {
-	t.Note = fmt.Sprintf("State %d has only constants, so the run begins with state %d.", t.States[0].Number, t.States[1].Number)
-	t.States = t.States[1:]
-	t.SkipsConstants = true
-	t.States[0].Action = trace.Action{}
+func (r *Run) skipConstants() {
+	r.Note = fmt.Sprintf("State %d has only constants, so the run begins with state %d.", r.States[0].Number, r.States[1].Number)
+	r.States = r.States[1:]
+	r.SkipsConstants = true
+	r.States[0].Action = trace.Action{}
 }
 
 // addDefinition adds a state or a finding to the last trace, or begins another trace.
@@ -270,21 +270,21 @@ func addDefinition(traces []*Run, d definition) ([]*Run, error) {
 
 // addConjunction adds s as a state. If a variable occurs twice in s, the heading of the next state was lost, so it
 // begins another state there.
-func (t *Run) addConjunction(s trace.State) {
+func (r *Run) addConjunction(s trace.State) {
 	seen := map[string]bool{}
 	vars := s.Vars
 	start := 0
 	for i, v := range vars {
 		if seen[v.Name] {
-			t.States = append(t.States, trace.State{Number: s.Number, Action: s.Action, Vars: vars[start:i:i]})
+			r.States = append(r.States, trace.State{Number: s.Number, Action: s.Action, Vars: vars[start:i:i]})
 			s = trace.State{Number: s.Number + 1, Action: trace.Action{Name: "Next"}}
 			start = i
-			t.warn("A state has no heading, so its action is unknown.")
+			r.warn("A state has no heading, so its action is unknown.")
 			clear(seen)
 		}
 		seen[v.Name] = true
 	}
-	t.States = append(t.States, trace.State{Number: s.Number, Action: s.Action, Vars: vars[start:]})
+	r.States = append(r.States, trace.State{Number: s.Number, Action: s.Action, Vars: vars[start:]})
 }
 
 // actionFromComment returns the action that the comment before a state names.

@@ -34,10 +34,10 @@ func parseHeadingAction(text string) trace.Action {
 }
 
 // mostCommonModule returns the module that defines the actions of most steps, or "".
-func (t *Run) mostCommonModule() string {
+func (r *Run) mostCommonModule() string {
 	count := map[string]int{}
 	most := ""
-	for _, s := range t.States {
+	for _, s := range r.States {
 		if m := s.Action.Place.Module; m != "" {
 			count[m]++
 			if count[m] > count[most] || most == "" {

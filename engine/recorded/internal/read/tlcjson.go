@@ -84,12 +84,12 @@ func readCounterexample(record value.Value) (*Run, error) {
 }
 
 // addActions reads triples of a state, an action and the next state.
-func (t *Run) addActions(triples []value.Value) error {
+func (r *Run) addActions(triples []value.Value) error {
 	position := map[int]int{}
-	for i, s := range t.States {
+	for i, s := range r.States {
 		position[s.Number] = i
 		if i > 0 {
-			t.States[i].Action.Name = "Next"
+			r.States[i].Action.Name = "Next"
 		}
 	}
 	for _, triple := range triples {
@@ -102,15 +102,15 @@ func (t *Run) addActions(triples []value.Value) error {
 		to, hasTo := position[toNumber]
 		switch {
 		case !hasFrom || !hasTo:
-			t.warn("An action leads from or to a state that the file does not list, and is left out.")
+			r.warn("An action leads from or to a state that the file does not list, and is left out.")
 		case to > from:
-			t.States[to].Action = actionFromJSON(triple.Items[1])
+			r.States[to].Action = actionFromJSON(triple.Items[1])
 		case to == from:
-			t.Ends = trace.Stuttering
+			r.Ends = trace.Stuttering
 		default:
-			t.Ends = trace.Looping
-			t.Loop = to
-			t.Back = actionFromJSON(triple.Items[1])
+			r.Ends = trace.Looping
+			r.Loop = to
+			r.Back = actionFromJSON(triple.Items[1])
 		}
 	}
 	return nil

@@ -30,7 +30,7 @@ func (r *tlcReader) currentRun() *tlcRun {
 	return r.runs[len(r.runs)-1]
 }
 
-func (t *Run) lastStateNumber() int { return t.States[len(t.States)-1].Number }
+func (r *Run) lastStateNumber() int { return r.States[len(r.States)-1].Number }
 
 // addState adds a block with a heading to the current run, or begins the next run with it.
 func (r *tlcReader) addState(b *assignmentBlock) {

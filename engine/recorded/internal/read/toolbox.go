@@ -70,9 +70,9 @@ func readRemarks(text string) (messages tlcMessages) {
 }
 
 // readRecords reads the records with which text begins, and returns the text after them.
-func (t *Run) readRecords(ctx context.Context, text string, lines *ledger) (rest string, err error) {
+func (r *Run) readRecords(ctx context.Context, text string, lines *ledger) (rest string, err error) {
 	for strings.HasPrefix(text, "[") && ctx.Err() == nil {
-		if rest, err = t.cutRecord(text); err != nil {
+		if rest, err = r.cutRecord(text); err != nil {
 			return "", err
 		}
 		lines.useBetween(text, rest)
@@ -81,7 +81,7 @@ func (t *Run) readRecords(ctx context.Context, text string, lines *ledger) (rest
 		if !hasAnyPrefix(text, []string{"[", ">>"}) {
 			if next := toolboxStartOffset(text); next > 0 && !strings.Contains(text[:next], "<<") {
 				if readRemarks(text[:next]).separatesRuns {
-					t.wasMisread = true
+					r.wasMisread = true
 					break
 				}
 				text = text[next:]
@@ -91,36 +91,36 @@ func (t *Run) readRecords(ctx context.Context, text string, lines *ledger) (rest
 	if err := ctx.Err(); err != nil {
 		return "", err
 	}
-	t.warnOfMissingStates(1)
-	t.warnOfMissingVariables()
+	r.warnOfMissingStates(1)
+	r.warnOfMissingVariables()
 	if !strings.HasPrefix(text, ">>") {
-		t.markCut("the closing >> is missing")
+		r.markCut("the closing >> is missing")
 	}
-	if t.Finding.Kind == Deadlock && !t.IsCut {
-		t.Ends = trace.Deadlocked
+	if r.Finding.Kind == Deadlock && !r.IsCut {
+		r.Ends = trace.Deadlocked
 	}
-	t.Module = t.mostCommonModule()
+	r.Module = r.mostCommonModule()
 	return text, nil
 }
 
 // cutRecord adds the record with which text begins as a state, and returns the text after it.
-func (t *Run) cutRecord(text string) (rest string, err error) {
+func (r *Run) cutRecord(text string) (rest string, err error) {
 	length := bracketedLength(text)
 	if length < 0 {
 		length = len(text)
 	}
 	record, err := value.Parse(text[:length])
 	if err != nil || record.Kind != value.Record {
-		return "", fmt.Errorf("record %d of this trace of the Toolbox is cut or cannot be read: copy the trace again", len(t.States)+1)
+		return "", fmt.Errorf("record %d of this trace of the Toolbox is cut or cannot be read: copy the trace again", len(r.States)+1)
 	}
-	t.addRecord(record)
+	r.addRecord(record)
 	return text[length:], nil
 }
 
-func (t *Run) addRecord(record value.Value) {
+func (r *Run) addRecord(record value.Value) {
 	s := trace.State{Number: 1, Action: trace.Action{Name: "Next"}}
-	if len(t.States) > 0 {
-		s.Number = t.lastStateNumber() + 1
+	if len(r.States) > 0 {
+		s.Number = r.lastStateNumber() + 1
 	}
 	for i, key := range record.Keys {
 		field := record.Items[i]
@@ -129,7 +129,7 @@ func (t *Run) addRecord(record value.Value) {
 			continue
 		}
 		if field.Kind != value.Record || slices.ContainsFunc(field.Items, func(v value.Value) bool { return v.Kind == value.Opaque }) {
-			t.warn(fmt.Sprintf("The action of state %d cannot be read.", s.Number))
+			r.warn(fmt.Sprintf("The action of state %d cannot be read.", s.Number))
 		}
 		if n, err := strconv.Atoi(trace.NestedField(field, "position").Text); err == nil {
 			s.Number = n
@@ -141,5 +141,5 @@ func (t *Run) addRecord(record value.Value) {
 			s.Action = trace.ParseActionCall(name)
 		}
 	}
-	t.States = append(t.States, s)
+	r.States = append(r.States, s)
 }

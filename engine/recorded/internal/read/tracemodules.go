@@ -49,8 +49,8 @@ func (c *fileCollection) hasOtherRun(ctx context.Context, m moduleWithRun) bool 
 
 // hasStatesOf reports whether two traces have the same states. It ignores their ends, because a module may not say
 // that its run ends in a deadlock or a loop.
-func (t *Run) hasStatesOf(ctx context.Context, other Run) bool {
-	other.Ends = t.Ends
-	other.Loop = t.Loop
-	return len(t.States) == len(other.States) && t.describeShapeDifference(&other) == "" && t.describeValueDifference(ctx, &other) == ""
+func (r *Run) hasStatesOf(ctx context.Context, other Run) bool {
+	other.Ends = r.Ends
+	other.Loop = r.Loop
+	return len(r.States) == len(other.States) && r.describeShapeDifference(&other) == "" && r.describeValueDifference(ctx, &other) == ""
 }

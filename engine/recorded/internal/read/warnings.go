@@ -23,19 +23,19 @@ type faultList struct {
 var linesToEntries = strings.NewReplacer("Line %s", "Entry %s", "Lines %s", "Entries %s", "line %s", "entry %s", "lines %s", "entries %s",
 	"line is left", "entry is left", "lines are left", "entries are left", "later lines", "later entries", "later line", "later entry")
 
-func (t *faultList) addNumber(number int) { t.addName(strconv.Itoa(number)) }
+func (f *faultList) addNumber(number int) { f.addName(strconv.Itoa(number)) }
 
-func (t *faultList) addName(name string) {
-	t.count++
-	if t.count <= maxListed {
-		t.first = append(t.first, name)
+func (f *faultList) addName(name string) {
+	f.count++
+	if f.count <= maxListed {
+		f.first = append(f.first, name)
 	}
 }
 
 // formatList returns "3", "3 and 7" or "1, 2, 3, 4, 5 and 20 more".
-func (t *faultList) formatList() string {
-	items := t.first
-	if more := t.count - len(items) - t.inRanges; more > 0 {
+func (f *faultList) formatList() string {
+	items := f.first
+	if more := f.count - len(items) - f.inRanges; more > 0 {
 		items = append(slices.Clip(items), sentences.Number(more)+" more")
 	}
 	if len(items) < 2 {
@@ -46,55 +46,55 @@ func (t *faultList) formatList() string {
 
 // formatWarning returns a warning that has the list in the singular or the plural format, or nil
 // for an empty list.
-func (t *faultList) formatWarning(singular, plural string) []string {
-	if t.inEntries {
+func (f *faultList) formatWarning(singular, plural string) []string {
+	if f.inEntries {
 		singular = linesToEntries.Replace(singular)
 		plural = linesToEntries.Replace(plural)
 	}
-	switch t.count {
+	switch f.count {
 	case 0:
 		return nil
 	case 1:
-		return []string{fmt.Sprintf(singular, t.formatList())}
+		return []string{fmt.Sprintf(singular, f.formatList())}
 	}
-	return []string{fmt.Sprintf(plural, t.formatList())}
+	return []string{fmt.Sprintf(plural, f.formatList())}
 }
 
 // leftOutWarning returns the warning about lines that were skipped for a reason.
-func (t *faultList) leftOutWarning(reason string) []string {
+func (f *faultList) leftOutWarning(reason string) []string {
 	reason = strings.ReplaceAll(reason, "%", "%%")
 	singular := "1 line is left out (line %s): " + reason + "."
-	plural := sentences.Number(t.count) + " lines are left out (lines %s): " + reason + "."
-	return t.formatWarning(singular, plural)
+	plural := sentences.Number(f.count) + " lines are left out (lines %s): " + reason + "."
+	return f.formatWarning(singular, plural)
 }
 
 // warn adds warnings that the trace does not have yet.
-func (t *Run) warn(warnings ...string) {
+func (r *Run) warn(warnings ...string) {
 	for _, w := range warnings {
-		if !slices.Contains(t.Warnings, w) {
-			t.Warnings = append(t.Warnings, w)
+		if !slices.Contains(r.Warnings, w) {
+			r.Warnings = append(r.Warnings, w)
 		}
 	}
 }
 
 // markCut records that states may follow the last one. evidence is a clause that says why.
-func (t *Run) markCut(evidence string) {
-	if !t.IsCut {
-		t.IsCut = true
-		t.warn(fmt.Sprintf("The file seems to be cut: %s. States after state %d may be missing.", evidence, t.States[len(t.States)-1].Number))
+func (r *Run) markCut(evidence string) {
+	if !r.IsCut {
+		r.IsCut = true
+		r.warn(fmt.Sprintf("The file seems to be cut: %s. States after state %d may be missing.", evidence, r.States[len(r.States)-1].Number))
 	}
 }
 
 // warnOfMissingStates warns of missing states. first is the number that the tool gives an initial
 // state.
-func (t *Run) warnOfMissingStates(first int) {
-	if n := t.States[0].Number; n > first {
-		t.LacksBeginning = true
-		t.warn(fmt.Sprintf("The trace begins with state %d. The states before it are missing, and steps are counted from there.", n))
+func (r *Run) warnOfMissingStates(first int) {
+	if n := r.States[0].Number; n > first {
+		r.LacksBeginning = true
+		r.warn(fmt.Sprintf("The trace begins with state %d. The states before it are missing, and steps are counted from there.", n))
 	}
 	var gaps faultList
-	for i, s := range t.States[1:] {
-		switch from := t.States[i].Number + 1; {
+	for i, s := range r.States[1:] {
+		switch from := r.States[i].Number + 1; {
 		case s.Number == from+1:
 			gaps.addNumber(from)
 		case s.Number > from:
@@ -107,14 +107,14 @@ func (t *Run) warnOfMissingStates(first int) {
 		singular = plural
 	}
 	const effect = " The step across a gap shows the changes of several actions."
-	t.warn(gaps.formatWarning(singular+effect, plural+effect)...)
+	r.warn(gaps.formatWarning(singular+effect, plural+effect)...)
 }
 
 // warnOfMissingVariables warns of states that lack a variable which another state has.
-func (t *Run) warnOfMissingVariables() {
+func (r *Run) warnOfMissingVariables() {
 	known := map[string]bool{}
 	var names []string
-	for _, s := range t.States {
+	for _, s := range r.States {
 		for _, v := range s.Vars {
 			if !known[v.Name] {
 				known[v.Name] = true
@@ -123,7 +123,7 @@ func (t *Run) warnOfMissingVariables() {
 		}
 	}
 	var states, missing faultList
-	for _, s := range t.States {
+	for _, s := range r.States {
 		if len(s.Vars) >= len(names) {
 			continue
 		}
@@ -141,5 +141,5 @@ func (t *Run) warnOfMissingVariables() {
 		}
 	}
 	list := strings.ReplaceAll(missing.formatList(), "%", "%%")
-	t.warn(states.formatWarning("State %s has no value for "+list+".", "States %s lack variables, such as "+list+".")...)
+	r.warn(states.formatWarning("State %s has no value for "+list+".", "States %s lack variables, such as "+list+".")...)
 }

@@ -21,18 +21,18 @@ type LinkTarget struct {
 }
 
 // Path returns the canonical path and query.
-func (p LinkTarget) Path() string {
+func (t LinkTarget) Path() string {
 	switch {
-	case p.other != "":
-		return p.other
-	case p.Chapter.IsSet():
-		return p.Chapter.String()
+	case t.other != "":
+		return t.other
+	case t.Chapter.IsSet():
+		return t.Chapter.String()
 	}
-	return p.State.String()
+	return t.State.String()
 }
 
 // IsState reports whether the link leads to a step or a chapter without any warning.
-func (p LinkTarget) IsState() bool { return p.other == "" }
+func (t LinkTarget) IsState() bool { return t.other == "" }
 
 // ParseLink parses a link in any of the forms in which people paste it.
 func (h *LinkHandler) ParseLink(r *http.Request, text string) (to LinkTarget, err error) {

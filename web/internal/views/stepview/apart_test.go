@@ -124,14 +124,14 @@ type drawnCell struct {
 	isMarked                bool
 }
 
-func (a drawnCell) equals(b drawnCell) bool {
-	if a.isLevelled || b.isLevelled {
-		return a.entry.Text == b.entry.Text && a.entry.Sub == b.entry.Sub && a.entry.Look == b.entry.Look && a.entry.State == b.entry.State
+func (c drawnCell) equals(b drawnCell) bool {
+	if c.isLevelled || b.isLevelled {
+		return c.entry.Text == b.entry.Text && c.entry.Sub == b.entry.Sub && c.entry.Look == b.entry.Look && c.entry.State == b.entry.State
 	}
-	if a.look == "absent" && (a.isFlagged || b.isFlagged) { // the flag alone makes a log call an entry "missing"
-		a.word = b.word
+	if c.look == "absent" && (c.isFlagged || b.isFlagged) { // the flag alone makes a log call an entry "missing"
+		c.word = b.word
 	}
-	return a.value == b.value && a.secondLine == b.secondLine && a.look == b.look && a.word == b.word
+	return c.value == b.value && c.secondLine == b.secondLine && c.look == b.look && c.word == b.word
 }
 
 var (

@@ -18,20 +18,20 @@ import (
 // pipeListener is an in-memory listener, so that its connections use the fake clock of synctest.
 type pipeListener chan net.Conn
 
-func (w pipeListener) Accept() (net.Conn, error) {
-	c, open := <-w
+func (l pipeListener) Accept() (net.Conn, error) {
+	c, open := <-l
 	if !open {
 		return nil, net.ErrClosed
 	}
 	return c, nil
 }
 
-func (w pipeListener) Close() error   { close(w); return nil }
-func (w pipeListener) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 80} }
+func (l pipeListener) Close() error   { close(l); return nil }
+func (l pipeListener) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 80} }
 
-func (w pipeListener) dial() net.Conn {
+func (l pipeListener) dial() net.Conn {
 	here, there := net.Pipe()
-	w <- there
+	l <- there
 	return here
 }
 

@@ -192,4 +192,4 @@ func lastChangeClass(n int) string {
 }
 
 // Legend explains the signs that the page uses.
-func (s Board) Legend() templ.Component { return s.legend }
+func (b Board) Legend() templ.Component { return b.legend }

@@ -37,12 +37,12 @@ func OfPair(runs []*steprun.Run, at steprun.Position, next []Event, parting Part
 }
 
 // HidesDifference reports whether the diagram has two runs of a model, and outlines nothing in them.
-func (s Board) HidesDifference() bool { return !s.isFromFile && !s.hasDifference }
+func (b Board) HidesDifference() bool { return !b.isFromFile && !b.hasDifference }
 
 // SetEvents gives each of two runs the words for its step.
-func (s *Board) SetEvents(events [2]string) {
-	for i := range s.sides {
-		s.sides[i].event = events[i]
+func (b *Board) SetEvents(events [2]string) {
+	for i := range b.sides {
+		b.sides[i].event = events[i]
 	}
 }
 

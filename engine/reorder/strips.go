@@ -1,6 +1,7 @@
 package reorder
 
 import (
+	"cmp"
 	"slices"
 
 	"interleave/engine"
@@ -89,6 +90,9 @@ func stripsBetween(f *analysis.ExtendedRun, step, first, last int, setups []engi
 		for i, setup := range setups {
 			var m Moment
 			if ok {
+				if i > 0 { // without a search, the patch earns its ✓ only against a run that has failed unpatched
+					result = withFailingTail(source, cmp.Or(result.UnderRole(engine.SetupUnpatched), result))
+				}
 				m = judge(withFailingTail(source, result.Under(setup)))
 			}
 			m.To = to

@@ -69,8 +69,7 @@ func TestDragHitsItsAim(t *testing.T) {
 			act(pointerMoves, aim)
 			act(pointerUp, aim)
 			tb.step("wait for the drop", tb.awaitIdle)
-			dropped := fmt.Sprint(base, drag.run, "&i=", drag.moment)
-			want(t, fmt.Sprint("the address after a drag ", drag.name, " at ", height), tb.location(), dropped)
+			tb.awaitsAddress(fmt.Sprint(base, drag.run, "&i=", drag.moment))
 			wantSamePlaces(t, tb, before)
 		}
 	}

@@ -124,7 +124,7 @@ func takeScreenshots(b *browser) map[string]image.Image {
 	take("opened-trace")
 
 	t.openPage("/teach", ".teach button")
-	t.click(`.teach button[value^="` + reportPath + `/"]`)
+	t.click(`.teach button[value="` + reportPath + `/walk/is-back"]`)
 	t.waitForElement("html[data-live] #room")
 	t.click(`#chapters a[href$="` + question + `"]`)
 	t.waitForElement("#marking")

@@ -23,8 +23,8 @@ func TestStalledReadIsOnlyANote(t *testing.T) {
 	if i < 0 {
 		t.Fatalf("no row links to %s", stalled)
 	}
-	if got := describeCondition(v.Answer.Scenario, v.gridView.rows[i].Row); !strings.Contains(got, "not reproduced") {
-		t.Errorf("the row has the condition %q, want it to say \"not reproduced\"", got)
+	if got := describeCondition(v.Answer.Scenario, v.gridView.rows[i].Row); !strings.Contains(got, "Only the model has shown it") {
+		t.Errorf("the row has the condition %q, want it to say that only the model has shown it", got)
 	}
 	for name, text := range map[string]string{"Jira": commentOf(v.Answer, jiraMarkup(), ""), "Markdown": commentOf(v.Answer, markdownMarkup(), "")} {
 		if strings.Contains(text, "p="+stalled) {

@@ -7,6 +7,9 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"interleave/engine/claim"
+	"interleave/engine/quote"
 )
 
 // preparedData holds what [Scenario.Ready] derives from a scenario's fields.
@@ -116,7 +119,7 @@ func (s *Scenario) checkBuildFuncAndChoices() error {
 	}
 	for _, c := range s.Choosable() {
 		if len(c.Choices) == 0 {
-			errs = append(errs, fmt.Errorf("%s: %s has no choice, and the first one is its default", s.idForErrors(), Quote(c.Key)))
+			errs = append(errs, fmt.Errorf("%s: %s has no choice, and the first one is its default", s.idForErrors(), quote.Input(c.Key)))
 		}
 	}
 	return errors.Join(errs...)
@@ -183,7 +186,7 @@ func (s *Scenario) parseClaims() (err error) {
 	if s.ClaimsText == "" {
 		return nil
 	}
-	if s.Claims, err = ParseClaims("claims.txt", s.ClaimsText); err != nil {
+	if s.Claims, err = claim.Parse("claims.txt", s.ClaimsText); err != nil {
 		return fmt.Errorf("claims of %s: %w", s.ID, err)
 	}
 	return nil
@@ -265,7 +268,7 @@ func (s *Scenario) parseRun(words, events string) (parsedRun, error) {
 	}
 	schedule, unknown := s.Schedule(events)
 	if unknown != nil {
-		return parsedRun{}, fmt.Errorf("no event is called %s", Quote(unknown[0]))
+		return parsedRun{}, fmt.Errorf("no event is called %s", quote.Input(unknown[0]))
 	}
 	return parsedRun{setup, schedule}, nil
 }

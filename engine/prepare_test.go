@@ -97,3 +97,13 @@ func TestReadyRefuses(t *testing.T) {
 		}
 	}
 }
+
+// Ready rejects a scenario whose claims cannot be parsed.
+func TestReadyReadsClaims(t *testing.T) {
+	s := *lifts()
+	s.ClaimsText = "## 1"
+	const want = `claims of lifts: claims.txt:1: there is no label "": run, read, argued, model or context`
+	if _, err := s.Ready(); err == nil || err.Error() != want {
+		t.Errorf("Ready with a claim that has no label: the error is %v, want %s", err, want)
+	}
+}

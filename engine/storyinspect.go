@@ -5,6 +5,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"interleave/engine/quote"
 )
 
 // This file has the story commands that inspect the current step without changing the run.
@@ -101,7 +103,7 @@ func (r *storyRunner) matchingLines(what string, patterns []string, n int, at fu
 			for i := range n {
 				keys[i], _ = at(i)
 			}
-			return nil, fmt.Errorf("%s has no %s %s in this setup%s", r.scenario.ID, what, Quote(pattern), Suggest(pattern, keys))
+			return nil, fmt.Errorf("%s has no %s %s in this setup%s", r.scenario.ID, what, quote.Input(pattern), Suggest(pattern, keys))
 		}
 	}
 	return lines, nil
@@ -130,7 +132,7 @@ func (r *storyRunner) printCanHappen(args []string) ([]string, error) {
 	events, unknown := r.scenario.Schedule(strings.Join(args, " "))
 	switch {
 	case unknown != nil:
-		return nil, fmt.Errorf("%s has no event %s", r.scenario.ID, Quote(unknown[0]))
+		return nil, fmt.Errorf("%s has no event %s", r.scenario.ID, quote.Input(unknown[0]))
 	case events == nil:
 		return nil, fmt.Errorf("an event is missing")
 	}
@@ -178,7 +180,7 @@ func (r *storyRunner) printBlocked(args []string) ([]string, error) {
 	can = slices.DeleteFunc(can, isOther)
 	cannot = slices.DeleteFunc(cannot, isOther)
 	if len(args) > 0 && len(can)+len(cannot) == 0 {
-		return nil, fmt.Errorf("%s has no events of a component %s", r.scenario.ID, Quote(args[0]))
+		return nil, fmt.Errorf("%s has no events of a component %s", r.scenario.ID, quote.Input(args[0]))
 	}
 	var lines []string
 	for _, c := range cannot {

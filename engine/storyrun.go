@@ -2,10 +2,11 @@ package engine
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strconv"
 	"strings"
+
+	"interleave/engine/quote"
+	"interleave/engine/story"
 )
 
 // StoryPosition is the position of a story's run after a command, with the command's output.
@@ -35,18 +36,45 @@ type StoryPosition struct {
 //
 // "at K" goes to a step of the run, ahead or back, and prints that one only. In WORDS, "patched" and
 // "shipped" also stand for the version that a component has in those setups: om2=patched.
-func (s *Scenario) Play(story Story) ([]StoryPosition, error) {
+func (s *Scenario) Play(told story.Story) ([]StoryPosition, error) {
 	var r storyRunner
 	r.startRun(s, s.Default(), nil)
 	var scenes []StoryPosition
-	for _, b := range story.Blocks {
+	for _, b := range told.Blocks {
 		lines, err := storyCommands[b.Command](&r, strings.Fields(b.Args))
 		if err != nil {
-			return scenes, fmt.Errorf("%s.txt:%d: %s: %w", story.Name, b.Line, b.Call(), err)
+			return scenes, fmt.Errorf("%s.txt:%d: %s: %w", told.Name, b.Line, b.Call(), err)
 		}
 		scenes = append(scenes, r.currentScene(lines))
 	}
 	return scenes, nil
+}
+
+// moveCommands is the set of story commands that change the run. The others only inspect it.
+var moveCommands = map[string]bool{"setup": true, "preset": true, "run": true, "under": true}
+
+// Look runs the story commands in text, such as "preset report at 15; show om1/answer/4", from the
+// start of the default setup. It returns where the run then stands, with the output of only those
+// commands that inspect a state. [Scenario.Play] lists the commands.
+func (s *Scenario) Look(text string) (StoryPosition, error) {
+	var r storyRunner
+	r.startRun(s, s.Default(), nil)
+	var seen []string
+	for call := range strings.SplitSeq(text, ";") {
+		name, args, _ := strings.Cut(strings.TrimSpace(call), " ")
+		command, known := storyCommands[name]
+		if !known {
+			return StoryPosition{}, fmt.Errorf("there is no command %s: %s", quote.Input(name), story.DescribeCommands())
+		}
+		lines, err := command(&r, strings.Fields(args))
+		if err != nil {
+			return StoryPosition{}, fmt.Errorf("%s: %w", strings.TrimSpace(call), err)
+		}
+		if !moveCommands[name] {
+			seen = append(seen, lines...)
+		}
+	}
+	return r.currentScene(seen), nil
 }
 
 // A storyRunner executes the commands of a story, and holds the run between them.
@@ -70,10 +98,6 @@ var storyCommands = map[string]func(r *storyRunner, args []string) ([]string, er
 	"blocked": (*storyRunner).printBlocked,
 	"can":     (*storyRunner).printCanHappen,
 	"log":     (*storyRunner).printLog,
-}
-
-func describeStoryCommands() string {
-	return "the commands are " + strings.Join(slices.Sorted(maps.Keys(storyCommands)), ", ")
 }
 
 func (r *storyRunner) startRun(s *Scenario, setup Setup, schedule Schedule) {
@@ -153,7 +177,7 @@ func (r *storyRunner) runEvents(args []string) ([]string, error) {
 	}
 	events, unknown := r.scenario.Schedule(strings.Join(args, " "))
 	if unknown != nil {
-		return nil, fmt.Errorf("%s has no event %s", r.scenario.ID, Quote(unknown[0]))
+		return nil, fmt.Errorf("%s has no event %s", r.scenario.ID, quote.Input(unknown[0]))
 	}
 	var lines []string
 	for _, e := range events {
@@ -178,7 +202,7 @@ func (r *storyRunner) runToStep(args []string, verbose bool) ([]string, error) {
 	case err == nil && args[0] == "at":
 		return r.jumpTo(k, verbose)
 	}
-	return nil, fmt.Errorf(`%s is not "to" or "at" and the number of a step`, Quote(strings.Join(args, " ")))
+	return nil, fmt.Errorf(`%s is not "to" or "at" and the number of a step`, quote.Input(strings.Join(args, " ")))
 }
 
 func (r *storyRunner) advanceTo(k int, verbose bool) ([]string, error) {

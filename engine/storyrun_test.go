@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine"
+	"interleave/engine/story"
 )
 
 // lifts is a scenario that is small enough to check by eye: three lifts that
@@ -95,7 +96,7 @@ func lifts() *engine.Scenario {
 // play gives what each command of a story printed; the last may be an error.
 func play(t *testing.T, commands string) ([]engine.StoryPosition, string) {
 	t.Helper()
-	story, err := engine.ParseStory("tale", "# Lifts\n\n> "+strings.ReplaceAll(commands, "; ", "\n\n> ")+"\n")
+	story, err := story.Parse("tale", "# Lifts\n\n> "+strings.ReplaceAll(commands, "; ", "\n\n> ")+"\n")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -222,7 +223,7 @@ func TestTellSortsAndNamesTheFault(t *testing.T) {
 		"a.txt":    {Data: []byte("# A\n\n> next\n")},
 		"notes.md": {Data: []byte("x")},
 	}
-	stories, err := s.Tell()
+	stories, err := story.ReadAll(s.Stories)
 	if err != nil {
 		t.Fatalf("Tell failed: %v", err)
 	}
@@ -237,7 +238,7 @@ func TestTellSortsAndNamesTheFault(t *testing.T) {
 	}
 	s.Stories = fstest.MapFS{"c.txt": {Data: []byte("x")}}
 	const want = `stories of lifts: c.txt:1: a story begins with "# " and its title`
-	if _, err := s.Tell(); err == nil || err.Error() != want {
+	if _, err := story.ReadAll(s.Stories); err == nil || err.Error() != want {
 		t.Errorf("Tell with a story that has no title: the error is %v, want %s", err, want)
 	}
 }

@@ -3,6 +3,8 @@ package engine
 import (
 	"fmt"
 	"slices"
+
+	"interleave/engine/quote"
 )
 
 // DraftDefaults returns a message for each value that a draft has left to a default, but that a finished report
@@ -50,7 +52,7 @@ func (s *Scenario) StalePresets() []string {
 		} else if p.IsReport() && p.Headline == "" {
 			stale = append(stale, "The preset report has no Headline: set it to the name of the property that the run violates.")
 		} else if p.IsReport() && !slices.ContainsFunc(run.Steps, violates) {
-			stale = append(stale, fmt.Sprintf("The preset report does not violate its property %s: correct the model, or give it the events of a run that check prints.", Quote(p.Headline)))
+			stale = append(stale, fmt.Sprintf("The preset report does not violate its property %s: correct the model, or give it the events of a run that check prints.", quote.Input(p.Headline)))
 		}
 	}
 	return stale

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/engine/enginetest"
 	"interleave/engine/explore"
 	"interleave/engine/explore/results"
@@ -98,7 +99,7 @@ func claimPrefix(s *engine.Scenario) string { return s.ID[strings.LastIndex(s.ID
 
 // lintClaim checks what every claim must have, and its text cannot be refused
 // for when it is read.
-func lintClaim(t *testing.T, s *engine.Scenario, c engine.Claim) {
+func lintClaim(t *testing.T, s *engine.Scenario, c claim.Claim) {
 	t.Helper()
 	if !strings.HasPrefix(c.ID, claimPrefix(s)) {
 		t.Errorf("the id %q is not of %s", c.ID, s.ID)
@@ -121,7 +122,7 @@ var universal = regexp.MustCompile(`(?i)\b(cannot|every|always|at most|exactly w
 
 // unsearched is the universal word of a claim that runs show and that says
 // nothing of why they are enough; empty: there is none.
-func unsearched(c engine.Claim) string {
+func unsearched(c claim.Claim) string {
 	if claims.Of(c) != claims.ByPreset || c.Why != "" || strings.Contains(c.How, "by construction") {
 		return ""
 	}
@@ -129,18 +130,18 @@ func unsearched(c engine.Claim) string {
 }
 
 func TestUnsearched(t *testing.T) {
-	c := engine.Claim{Label: engine.LabelRun, Text: "Deletes at most one.", How: "It does.", Ask: "show om1/answer/1"}
+	c := claim.Claim{Label: claim.LabelRun, Text: "Deletes at most one.", How: "It does.", Ask: "show om1/answer/1"}
 	for _, change := range []struct {
-		change func(*engine.Claim)
+		change func(*claim.Claim)
 		want   string
 	}{
-		{func(*engine.Claim) {}, "at most"},
-		{func(c *engine.Claim) { c.Text = "It is Never so." }, "Never"},
-		{func(c *engine.Claim) { c.Text = "Everything is nevertheless so." }, ""},
-		{func(c *engine.Claim) { c.Ask = "search agreement" }, ""},
-		{func(c *engine.Claim) { c.Why = "by construction." }, ""},
-		{func(c *engine.Claim) { c.How = "That it is one is by construction." }, ""},
-		{func(c *engine.Claim) { c.Label = engine.LabelContext }, ""},
+		{func(*claim.Claim) {}, "at most"},
+		{func(c *claim.Claim) { c.Text = "It is Never so." }, "Never"},
+		{func(c *claim.Claim) { c.Text = "Everything is nevertheless so." }, ""},
+		{func(c *claim.Claim) { c.Ask = "search agreement" }, ""},
+		{func(c *claim.Claim) { c.Why = "by construction." }, ""},
+		{func(c *claim.Claim) { c.How = "That it is one is by construction." }, ""},
+		{func(c *claim.Claim) { c.Label = claim.LabelContext }, ""},
 	} {
 		changed := c
 		change.change(&changed)
@@ -187,7 +188,7 @@ func hasSearch(t *testing.T, s *engine.Scenario, held string) bool {
 // folder is where a scenario's code is, beside this package.
 func folder(s *engine.Scenario) string { return strings.ReplaceAll(s.ID, "-", "") }
 
-// Each claims.txt is formatted as engine.PrintClaims prints it. With -update, the test replaces each answer
+// Each claims.txt is formatted as claim.Format prints it. With -update, the test replaces each answer
 // with the actual one and rewrites the file. Add -run TestClaimsText/ID to update only one scenario.
 func TestClaimsText(t *testing.T) {
 	for _, s := range listed() {
@@ -197,7 +198,7 @@ func TestClaimsText(t *testing.T) {
 				enginetest.Claims(t, s, file)
 				return
 			}
-			if diff := cmp.Diff(strings.Split(engine.PrintClaims(s.Claims), "\n"), strings.Split(s.ClaimsText, "\n")); diff != "" {
+			if diff := cmp.Diff(strings.Split(claim.Format(s.Claims), "\n"), strings.Split(s.ClaimsText, "\n")); diff != "" {
 				t.Errorf("%s is printed otherwise (- printed, + is): go test ./scenarios -run TestClaimsText/%s -update\n%s", file, s.ID, diff)
 			}
 		})

@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/internal/prefix"
+	"interleave/engine/quote"
 )
 
 // Limits of the branches in an address.
@@ -136,7 +137,7 @@ func (a *Address) readBranches(b string) error {
 	for i := 0; i < len(items); {
 		step, err := strconv.Atoi(items[i])
 		if err != nil || step < 0 {
-			return malformedLinkError(a.Scenario, "In b each branch begins with the number of a step, as in 3.a1.a2, not with %s.", engine.Quote(items[i]))
+			return malformedLinkError(a.Scenario, "In b each branch begins with the number of a step, as in 3.a1.a2, not with %s.", quote.Input(items[i]))
 		}
 		end := i + 1
 		for end < len(items) && !isStepNumber(items[end]) {
@@ -146,7 +147,7 @@ func (a *Address) readBranches(b string) error {
 		i = end
 		switch {
 		case unknown != nil:
-			name := engine.Quote(unknown[0])
+			name := quote.Input(unknown[0])
 			note := fmt.Sprintf("The branch from step %d is left out: %s has no event %s.", step, a.Scenario.Issue, name)
 			a.Warnings = append(a.Warnings, note)
 		case step > len(a.Schedule) && a.Unknown != nil:

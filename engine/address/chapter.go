@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/quote"
 )
 
 // maxChapterNumber is the largest number that an address takes for a chapter.
@@ -131,7 +132,7 @@ func ParseChapter(all []*engine.Scenario, path, query string) (Chapter, error) {
 	}
 	c.Lecture, chapter = cutLecture(chapter, "/")
 	if chapter != "" && !c.readNameOrNumber(chapter) {
-		return c, &Fault{Missing, "A chapter of a walkthrough has a name, as in /walk/is-back, not " + engine.Quote(chapter) + ".", c.Scenario}
+		return c, &Fault{Missing, "A chapter of a walkthrough has a name, as in /walk/is-back, not " + quote.Input(chapter) + ".", c.Scenario}
 	}
 	return c, c.readQuery(query)
 }
@@ -184,14 +185,14 @@ func (c *Chapter) readQuery(query string) error {
 }
 
 func (c *Chapter) unreadableQueryError(query string) error {
-	return malformedLinkError(c.Scenario, "The link of a chapter can end with answer=, guess=, k= or d=, but not with %s.", engine.Quote(query))
+	return malformedLinkError(c.Scenario, "The link of a chapter can end with answer=, guess=, k= or d=, but not with %s.", quote.Input(query))
 }
 
 // readStep sets the step on the way to the chapter from the value of k.
 func (c *Chapter) readStep(k string) error {
 	n, err := strconv.Atoi(k)
 	if err != nil || n < 0 || n > MaxEvents {
-		return malformedLinkError(c.Scenario, "k is the number of a step, not %s.", engine.Quote(k))
+		return malformedLinkError(c.Scenario, "k is the number of a step, not %s.", quote.Input(k))
 	}
 	c.HasStep = true
 	c.Step = n
@@ -253,7 +254,7 @@ func (a *Address) readChapter(t string) error {
 	lecture, id := cutLecture(t, ".")
 	c := Chapter{Scenario: a.Scenario, Lecture: lecture}
 	if !c.readNameOrNumber(id) {
-		return malformedLinkError(a.Scenario, "t is the name of a chapter, as in t=is-back, not %s.", engine.Quote(t))
+		return malformedLinkError(a.Scenario, "t is the name of a chapter, as in t=is-back, not %s.", quote.Input(t))
 	}
 	if c.Name == "" {
 		a.Chapter = c.N

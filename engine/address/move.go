@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/engine"
+	"interleave/engine/quote"
 )
 
 // Move asks the page to show the run with the current step's event moved to another step. The page also
@@ -31,7 +31,7 @@ func (a *Address) readMove(value string) error {
 	moment, isPatched := strings.CutSuffix(value, patchedSuffix)
 	to, err := strconv.Atoi(moment)
 	if err != nil || to < 1 || to > MaxEvents {
-		return malformedLinkError(a.Scenario, "i is the step to which an event moves, as in 12 or 12.patched, not %s.", engine.Quote(value))
+		return malformedLinkError(a.Scenario, "i is the step to which an event moves, as in 12 or 12.patched, not %s.", quote.Input(value))
 	}
 	a.Move = Move{to, isPatched}
 	return nil

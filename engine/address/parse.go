@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/quote"
 	"interleave/engine/recording"
 )
 
@@ -47,7 +48,7 @@ func Parse(all []*engine.Scenario, path, query string) (Address, error) {
 	id, play, _ := strings.Cut(strings.TrimSuffix(strings.TrimPrefix(path, "/s/"), "/"), "/challenge/")
 	s := engine.Find(all, strings.ToLower(id))
 	if s == nil {
-		return Address{}, &Fault{Missing, fmt.Sprintf("There is no report %s. The start page lists all reports.", engine.Quote(id)), nil}
+		return Address{}, &Fault{Missing, fmt.Sprintf("There is no report %s. The start page lists all reports.", quote.Input(id)), nil}
 	}
 	q, err := parseQuery(s, query)
 	if err != nil {
@@ -91,7 +92,7 @@ func (a *Address) readPreset(p string) error {
 	}
 	setup, events, err := a.Scenario.Preset(p)
 	if err != nil {
-		return malformedLinkError(a.Scenario, "This report has no run called %s.", engine.Quote(p))
+		return malformedLinkError(a.Scenario, "This report has no run called %s.", quote.Input(p))
 	}
 	a.Preset = p
 	a.Setup = setup
@@ -131,7 +132,7 @@ func (a *Address) readSetup(v string) error {
 func (a *Address) applyChoices(part string, base engine.Setup, choices string) (engine.Setup, error) {
 	words := strings.Split(choices, ".")
 	if len(words)%2 == 1 {
-		last := engine.Quote(words[len(words)-1])
+		last := quote.Input(words[len(words)-1])
 		return base, malformedLinkError(a.Scenario, "In %s each key needs a choice, as in om1.wait. %s has none.", part, last)
 	}
 	var pairs []engine.Assignment
@@ -160,7 +161,7 @@ func (a *Address) readStep(k string) error {
 	}
 	step, err := strconv.Atoi(k)
 	if err != nil || step < 0 || step > len(a.Schedule)+len(a.Unknown) {
-		return malformedLinkError(a.Scenario, "k is the number of a step, from 0 to %d, not %s.", len(a.Schedule), engine.Quote(k))
+		return malformedLinkError(a.Scenario, "k is the number of a step, from 0 to %d, not %s.", len(a.Schedule), quote.Input(k))
 	}
 	a.Step = min(step, len(a.Schedule))
 	return nil
@@ -175,12 +176,12 @@ func (a *Address) readRevision(m string) error {
 	revision, length, sized := strings.Cut(m, ".")
 	n, err := strconv.Atoi(revision)
 	if err != nil || n < 1 {
-		return malformedLinkError(a.Scenario, "m is the revision of the model, as in m=3, not %s.", engine.Quote(m))
+		return malformedLinkError(a.Scenario, "m is the revision of the model, as in m=3, not %s.", quote.Input(m))
 	}
 	a.Revision = n
 	if sized && length != "" {
 		if a.Length, err = strconv.Atoi(length); err != nil || a.Length < 0 {
-			return malformedLinkError(a.Scenario, "After its dot, m has the length of the rest of the link, not %s.", engine.Quote(length))
+			return malformedLinkError(a.Scenario, "After its dot, m has the length of the rest of the link, not %s.", quote.Input(length))
 		}
 		a.Sized = true
 	}
@@ -194,7 +195,7 @@ func (a *Address) readDigest(d string) error {
 	isCut := d != "" && len(d) < digestLength
 	hasWrongLength := len(d) > digestLength || (isCut && a.Revision == 0)
 	if !isHex || hasWrongLength {
-		return malformedLinkError(a.Scenario, "d has four characters of 0-9 and a-f, not %s.", engine.Quote(d))
+		return malformedLinkError(a.Scenario, "d has four characters of 0-9 and a-f, not %s.", quote.Input(d))
 	}
 	if len(d) == digestLength {
 		a.Digest = d

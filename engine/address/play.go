@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/quote"
 )
 
 // Play holds the challenge of an address, /s/ID/challenge/NAME, and the help that the player has used, which is h
@@ -51,7 +52,7 @@ func (a Address) State() Address {
 func (a *Address) beginChallenge(values map[string]string) error {
 	c, ok := a.Scenario.Challenge(a.Play.Name)
 	if !ok {
-		sentence := a.Scenario.Issue + " has no challenge " + engine.Quote(a.Play.Name) + ". Its page of challenges lists all."
+		sentence := a.Scenario.Issue + " has no challenge " + quote.Input(a.Play.Name) + ". Its page of challenges lists all."
 		return &Fault{Missing, sentence, a.Scenario}
 	}
 	a.Setup = c.Setup
@@ -97,7 +98,7 @@ func (a *Address) readHints(h string) error {
 	}
 	n, err := strconv.Atoi(hints)
 	if err != nil || n < 1 || n > maxHints {
-		return malformedLinkError(a.Scenario, "h is the number of hints, from 1 to %d, not %s.", maxHints, engine.Quote(h))
+		return malformedLinkError(a.Scenario, "h is the number of hints, from 1 to %d, not %s.", maxHints, quote.Input(h))
 	}
 	a.Play.Hints = n
 	return nil

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/engine"
+	"interleave/engine/quote"
 )
 
 // MaxQuestion is the longest question of an address, in bytes.
@@ -41,7 +41,7 @@ func (a *Address) readAskFrom(f string) error {
 	step, err := strconv.Atoi(f)
 	if err != nil || step < 0 || step > len(a.Schedule)+len(a.Unknown) {
 		const format = "f is the step from which on the question is asked, from 0 to %d here, not %s."
-		return malformedLinkError(a.Scenario, format, len(a.Schedule), engine.Quote(f))
+		return malformedLinkError(a.Scenario, format, len(a.Schedule), quote.Input(f))
 	}
 	a.AskFrom = min(step, len(a.Schedule))
 	return nil

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"interleave/engine"
+	"interleave/engine/quote"
 	"interleave/engine/sentences"
 )
 
@@ -86,7 +87,7 @@ func (q *parsedQuery) noteUnknownKey(key, pair string) {
 // error.
 func describeEscapeError(err error) string {
 	if bad, ok := errors.AsType[url.EscapeError](err); ok {
-		return engine.Quote(string(bad))
+		return quote.Input(string(bad))
 	}
 	return err.Error()
 }
@@ -158,7 +159,7 @@ func quoteFirstNames(names []string) string {
 	}
 	quoted := make([]string, len(names))
 	for i, n := range names {
-		quoted[i] = engine.Quote(n)
+		quoted[i] = quote.Input(n)
 	}
 	return strings.Join(quoted, ", ") + more
 }

@@ -3,7 +3,7 @@ package address
 import (
 	"strconv"
 
-	"interleave/engine"
+	"interleave/engine/quote"
 )
 
 // InTail returns the address of step n of the tail, which follows the last step of the run.
@@ -21,7 +21,7 @@ func (a *Address) readTail(value string) error {
 	n, err := strconv.Atoi(value)
 	if err != nil || n < 0 || n > MaxEvents {
 		const format = "a is a number of steps after the end of the run, from 0 to %d, not %s."
-		return malformedLinkError(a.Scenario, format, MaxEvents, engine.Quote(value))
+		return malformedLinkError(a.Scenario, format, MaxEvents, quote.Input(value))
 	}
 	if a.Step == len(a.Schedule) {
 		a.Tail = n

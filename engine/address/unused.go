@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/engine"
+	"interleave/engine/quote"
 )
 
 // These query keys make a page say what the form "Open a file" was given, but has not used.
@@ -22,7 +22,7 @@ func describeSkippedFiles(value string) string {
 	var quoted []string
 	for escaped := range strings.SplitSeq(list, ",") {
 		if name, _ := url.QueryUnescape(escaped); name != "" && len(quoted) < maxNames {
-			quoted = append(quoted, engine.Quote(name))
+			quoted = append(quoted, quote.Input(name))
 		}
 	}
 	if quoted == nil || count < len(quoted) {

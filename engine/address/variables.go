@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/engine"
+	"interleave/engine/quote"
 )
 
 // MaxFilter is the length of the longest filter of an address, in bytes.
@@ -64,7 +64,7 @@ func (a *Address) readChangedAndPins(o string) error {
 		case word == onlyChanged:
 			a.Look.OnlyChanged = true
 		case err != nil || n < 1:
-			return malformedLinkError(a.Scenario, "o has the word changed and the numbers of pinned variables, as in changed.2.5, not %s.", engine.Quote(o))
+			return malformedLinkError(a.Scenario, "o has the word changed and the numbers of pinned variables, as in changed.2.5, not %s.", quote.Input(o))
 		default:
 			numbers = append(numbers, n)
 		}

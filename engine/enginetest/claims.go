@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/engine/report/claims"
 )
 
@@ -23,14 +24,14 @@ func Claims(t *testing.T, s *engine.Scenario, file string) {
 		}
 	}
 	if *update && len(updated) > 0 {
-		if err := os.WriteFile(file, []byte(engine.PrintClaims(updated)), 0o644); err != nil {
+		if err := os.WriteFile(file, []byte(claim.Format(updated)), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
 }
 
 // Claim checks that a claim gets the answer that it expects, and that its control run gets another one.
-func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search claims.Searcher) {
+func Claim(t *testing.T, s *engine.Scenario, c claim.Claim, search claims.Searcher) {
 	t.Helper()
 	r := executeClaim(t, s, c, search)
 	if c.Context() {
@@ -46,7 +47,7 @@ func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search claims.Searc
 	}
 }
 
-func executeClaim(t *testing.T, s *engine.Scenario, c engine.Claim, search claims.Searcher) claims.Row {
+func executeClaim(t *testing.T, s *engine.Scenario, c claim.Claim, search claims.Searcher) claims.Row {
 	t.Helper()
 	r, err := claims.Execute(t.Context(), s, c, search)
 	if err != nil {

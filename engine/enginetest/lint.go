@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/engine/explore/rollout"
 	"interleave/engine/systems"
 )
@@ -102,7 +103,7 @@ func standingFaults(s *engine.Scenario) (faults []string) {
 		faults = append(faults, "no claim says how its impact is known: list those that do in Rests")
 	}
 	for _, number := range s.Rests {
-		if !slices.ContainsFunc(s.Claims, func(c engine.Claim) bool { return strings.HasSuffix(c.ID, "-"+number) }) {
+		if !slices.ContainsFunc(s.Claims, func(c claim.Claim) bool { return strings.HasSuffix(c.ID, "-"+number) }) {
 			faults = append(faults, fmt.Sprintf("its impact rests on claim %s, and there is none", number))
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/explore/results"
+	"interleave/engine/quote"
 )
 
 // ModelFaults lists what a model lacks before its verdicts mean something, each with a remedy. A
@@ -147,7 +148,7 @@ func bugAndFixFaults(s *engine.Scenario) []string {
 		})
 	}
 	if !has(engine.Broken) && !has(engine.Unknown) {
-		return []string{fmt.Sprintf("no declared setup violates %s, the property that the preset report is about: a model that cannot fail shows nothing", engine.Quote(violated))}
+		return []string{fmt.Sprintf("no declared setup violates %s, the property that the preset report is about: a model that cannot fail shows nothing", quote.Input(violated))}
 	}
 	idle := ""
 	for i, r := range found {

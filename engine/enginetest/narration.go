@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/quote"
 	"interleave/engine/systems"
 	"interleave/engine/teach/walkthrough"
 )
@@ -56,7 +57,7 @@ func stripTermBrackets(text string) string {
 }
 
 // quoteOnOneLine quotes the beginning of a text, with its white space collapsed.
-func quoteOnOneLine(text string) string { return engine.Quote(strings.Join(strings.Fields(text), " ")) }
+func quoteOnOneLine(text string) string { return quote.Input(strings.Join(strings.Fields(text), " ")) }
 
 // checkNarration reports terms that do not exist, HTML, and values that are not shown.
 func (l *linter) checkNarration(p walkthrough.Part, on diagramVocabulary) {

@@ -9,6 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/quote"
 	"interleave/engine/render/commentary"
 	"interleave/engine/sentences"
 	"interleave/engine/teach/notes"
@@ -40,7 +41,7 @@ func WriteNotes(ctx context.Context, format string, draft notes.Draft, source So
 	all := NoteFormats(s)
 	i := slices.IndexFunc(all, func(f Format) bool { return f.Name == format })
 	if i < 0 {
-		return Format{}, File{}, fmt.Errorf("these notes cannot be saved as %s: choose html, markdown or jira", engine.Quote(format))
+		return Format{}, File{}, fmt.Errorf("these notes cannot be saved as %s: choose html, markdown or jira", quote.Input(format))
 	}
 	packed, err := draft.Pack()
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/quote"
 )
 
 // MaxRead is the size of the largest text that Read takes, in bytes: an ITF trace of as
@@ -127,7 +128,7 @@ func (r importedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f 
 		f.Whole = true
 		s = engine.Find(all, strings.ToLower(r.scenario.value))
 		if s == nil {
-			return f, r.scenario.errorf("there is no report %s", engine.Quote(r.scenario.value))
+			return f, r.scenario.errorf("there is no report %s", quote.Input(r.scenario.value))
 		}
 	}
 	if s == nil {
@@ -153,7 +154,7 @@ func (r importedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f 
 		known, unknown := s.Schedule(e.value)
 		if unknown != nil || len(known) != 1 {
 			if f.Otherwise.Revision == 0 || f.Otherwise.Revision == s.Revision {
-				return f, e.errorf("%s has no event %s", s.ID, engine.Quote(e.value))
+				return f, e.errorf("%s has no event %s", s.ID, quote.Input(e.value))
 			}
 			f.Otherwise.Step = i + 1
 			f.Otherwise.What = "unknown"
@@ -178,7 +179,7 @@ func (r importedRun) parseRevision() (revision int, err error) {
 		return 0, nil
 	}
 	if _, err := fmt.Sscanf(r.revision.value, "%d", &revision); err != nil || revision < 1 || fmt.Sprint(revision) != r.revision.value {
-		return 0, r.revision.errorf("it is a number from 1 on, not %s", engine.Quote(r.revision.value))
+		return 0, r.revision.errorf("it is a number from 1 on, not %s", quote.Input(r.revision.value))
 	}
 	return revision, nil
 }

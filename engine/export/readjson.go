@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/quote"
 )
 
 // savedJSON has the fields of every kind of JSON that is read: a [Document], the output of viz
@@ -63,7 +64,7 @@ func (q *quotedJSON[T]) UnmarshalJSON(data []byte) error {
 		data = []byte(quoted)
 	}
 	if json.Unmarshal(data, &q.value) != nil {
-		return fmt.Errorf("#meta has the value %s, which no export has", engine.Quote(string(data)))
+		return fmt.Errorf("#meta has the value %s, which no export has", quote.Input(string(data)))
 	}
 	return nil
 }
@@ -124,7 +125,7 @@ func (s savedJSON) addStateDigests(c *importedRun) error {
 		for _, name := range s.Vars {
 			var f itfFunction
 			if err := json.Unmarshal(state[name], &f); err != nil || f.Pairs == nil {
-				return fmt.Errorf(`state %d, %s: it must be a function from cells to values, as in {"#map": [["applied", "3"]]}`, n, engine.Quote(name))
+				return fmt.Errorf(`state %d, %s: it must be a function from cells to values, as in {"#map": [["applied", "3"]]}`, n, quote.Input(name))
 			}
 			t := engine.Table{}
 			for _, p := range f.Pairs {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"interleave/engine"
+	"interleave/engine/quote"
 )
 
 // numberedStep matches a step in a text: its number, a code or a long name, and perhaps words.
@@ -62,7 +62,7 @@ func readText(text string) (importedRun, error) {
 		case strings.HasPrefix(strings.TrimSpace(line), didNotHappen):
 			c.events[len(c.events)-1].missed = true
 		case !unicode.IsSpace(rune(line[0])):
-			return c, fmt.Errorf("line %d: %s is no step: it needs its number and its event, as in 3 f1", n, engine.Quote(strings.TrimSpace(line)))
+			return c, fmt.Errorf("line %d: %s is no step: it needs its number and its event, as in 3 f1", n, quote.Input(strings.TrimSpace(line)))
 		}
 	}
 	c.digests[len(c.events)] = last

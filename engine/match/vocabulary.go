@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/match/logs"
+	"interleave/engine/quote"
 	"interleave/engine/report/anchor"
 	"interleave/engine/symptom"
 )
@@ -49,7 +50,7 @@ func newVocabulary(s *engine.Scenario) (*vocabulary, error) {
 		}
 		meant, ok := v.modelLineOfAudit(&line, nil)
 		if !ok {
-			return nil, fmt.Errorf("the symptom %s of %s means %s, which is no line of its anchors", line.Name, s.ID, engine.Quote(line.Means))
+			return nil, fmt.Errorf("the symptom %s of %s means %s, which is no line of its anchors", line.Name, s.ID, quote.Input(line.Means))
 		}
 		v.audited = append(v.audited, meant.form)
 	}

@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 
 	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/scenarios"
 	"interleave/scenarios/hdds17458"
 	"interleave/web"
@@ -25,7 +26,7 @@ func row(t *testing.T, page, id string) selection {
 }
 
 // claiming starts a server that tests some claims of the first report.
-func claiming(t *testing.T, base string, claims []engine.Claim) *web.Site {
+func claiming(t *testing.T, base string, claims []claim.Claim) *web.Site {
 	t.Helper()
 	s := *listed()[0]
 	s.Claims = claims
@@ -33,8 +34,8 @@ func claiming(t *testing.T, base string, claims []engine.Claim) *web.Site {
 }
 
 // claimed returns the claims of the first report with these IDs.
-func claimed(ids ...string) []engine.Claim {
-	return slices.DeleteFunc(slices.Clone(listed()[0].Claims), func(c engine.Claim) bool { return !slices.Contains(ids, c.ID) })
+func claimed(ids ...string) []claim.Claim {
+	return slices.DeleteFunc(slices.Clone(listed()[0].Claims), func(c claim.Claim) bool { return !slices.Contains(ids, c.ID) })
 }
 
 // TestAboutPage checks the claims before and after they were tested. Each keeps the label of the
@@ -252,7 +253,7 @@ func TestAboutComparison(t *testing.T) {
 // TestClaimNamesItsLimit uses a claim that holds in its setup, and not with the local lease.
 func TestClaimNamesItsLimit(t *testing.T) {
 	s := *engine.Find(listed(), "hdds-17579")
-	s.Claims = slices.DeleteFunc(slices.Clone(s.Claims), func(c engine.Claim) bool {
+	s.Claims = slices.DeleteFunc(slices.Clone(s.Claims), func(c claim.Claim) bool {
 		return !slices.Contains([]string{"17579-01", "17579-47", "17579-49", "17579-56"}, c.ID)
 	})
 	page := body(t, get(start(t, web.Config{Scenarios: []*engine.Scenario{&s}}), "/s/hdds-17579/about"))
@@ -270,7 +271,7 @@ func TestClaimsSummaryCountsLimitedClaimsApart(t *testing.T) {
 	s := engine.Find(scenarios.Verified(), "hdds-17579")
 	for i, c := range s.Claims {
 		if c.ID != limited { // the others need no search then, and stay for answer.txt
-			s.Claims[i] = engine.Claim{ID: c.ID, Label: engine.LabelContext}
+			s.Claims[i] = claim.Claim{ID: c.ID, Label: claim.LabelContext}
 		}
 	}
 	page := await(t, searching(t, configOf(s)), "/s/hdds-17579/about", "0 confirmed, 1 not in every setup")

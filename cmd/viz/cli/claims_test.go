@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/scenarios/hdds13086"
 	"interleave/scenarios/hdds17458"
 )
@@ -89,18 +90,18 @@ func TestClaimsText(t *testing.T) {
 // TestUnmetClaim checks that an unmet claim prints both values and exits with 1.
 func TestUnmetClaim(t *testing.T) {
 	s := *hdds17458.Scenario()
-	claim := engine.Claim{
-		ID: "17458-99", Text: "om2 deletes the bucket.", Label: engine.LabelRun,
+	tested := claim.Claim{
+		ID: "17458-99", Text: "om2 deletes the bucket.", Label: claim.LabelRun,
 		Run: "preset report", Ask: "show om2/answer/4", Expected: "om2/answer/4 = OK", Control: "preset patched",
 	}
-	run := func(claim engine.Claim, args ...string) (code int, stdout, stderr string) {
-		s.Claims = []engine.Claim{claim}
+	run := func(tested claim.Claim, args ...string) (code int, stdout, stderr string) {
+		s.Claims = []claim.Claim{tested}
 		load := func() []*engine.Scenario { return []*engine.Scenario{&s} }
 		var out, err bytes.Buffer
 		code = Main(t.Context(), load, append([]string{"claims"}, args...), strings.NewReader(""), &out, &err)
 		return code, out.String(), err.String()
 	}
-	code, out, _ := run(claim)
+	code, out, _ := run(tested)
 	if code != exitViolated {
 		t.Errorf("an unmet claim ends with %d, want %d", code, exitViolated)
 	}
@@ -109,13 +110,13 @@ func TestUnmetClaim(t *testing.T) {
 		"    expected, with preset report: om2/answer/4 = OK",
 		"    got: om2/answer/4 = CONTAINS_SNAPSHOT",
 		"0 confirmed, 1 not confirmed")
-	code, out, _ = run(claim, "--json")
+	code, out, _ = run(tested, "--json")
 	if code != exitViolated || !strings.Contains(out, `"got":"om2/answer/4 = CONTAINS_SNAPSHOT","met":false}`) {
 		t.Errorf("an unmet claim with --json ends with %d, want %d, the answer CONTAINS_SNAPSHOT and met = false:\n%s",
 			code, exitViolated, out)
 	}
-	claim.Ask = "show om9/answer/4"
-	if code, _, stderr := run(claim); code != exitUsage || stderr != `viz: claim 17458-99: show om9/answer/4: hdds-17458 has no cell "om9/answer/4" in this setup`+"\n" {
+	tested.Ask = "show om9/answer/4"
+	if code, _, stderr := run(tested); code != exitUsage || stderr != `viz: claim 17458-99: show om9/answer/4: hdds-17458 has no cell "om9/answer/4" in this setup`+"\n" {
 		t.Errorf("a claim about an unknown cell ends with %d and says %q, want %d and an error that names the claim and the cell",
 			code, stderr, exitUsage)
 	}

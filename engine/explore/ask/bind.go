@@ -7,6 +7,7 @@ import (
 	"github.com/agnivade/levenshtein"
 
 	"interleave/engine"
+	"interleave/engine/quote"
 )
 
 // Bind finds the cells of a question in a view of the setup. The error is a *Fault. For an unknown
@@ -68,13 +69,13 @@ func bindCondition(c Condition, v engine.View) (*boundCondition, error) {
 	}
 	switch {
 	case len(keys) == 0:
-		return nil, newFault(similarNames(c.Key, cellKeys(all)), "This version has no value called %s.", engine.Quote(c.Key))
+		return nil, newFault(similarNames(c.Key, cellKeys(all)), "This version has no value called %s.", quote.Input(c.Key))
 	case c.Is == Differs && len(keys) == 1:
 		return nil, newFault(nil, "Only %s has this value. A value differs when several replicas have it.", v.Panels[t.cells[0].Panel].Key)
 	case c.Is == Differs:
 		t.Key = row
 	case len(keys) > 1:
-		return nil, newFault(keys[:min(len(keys), maxSuggestions)], "Several replicas have %s. Name one of them.", engine.Quote(c.Key))
+		return nil, newFault(keys[:min(len(keys), maxSuggestions)], "Several replicas have %s. Name one of them.", quote.Input(c.Key))
 	default:
 		t.Key = keys[0]
 	}

@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/quote"
 )
 
 // maxValueStates limits the extra search that checks whether the values in a question occur at all.
@@ -50,7 +51,7 @@ func (b *Bound) unseenValueWarning(prefix string, onlyTypos bool) string {
 		if t.Is == Differs || len(values) == 0 || t.met.Load() {
 			continue
 		}
-		never := prefix + fmt.Sprintf("%s is never %s.", t.Key, engine.Quote(t.Value))
+		never := prefix + fmt.Sprintf("%s is never %s.", t.Key, quote.Input(t.Value))
 		meant := similarNames(t.Value, values)
 		if len(meant) == 0 {
 			meant = similarNames(t.Value, shown)

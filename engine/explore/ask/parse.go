@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"interleave/engine"
+	"interleave/engine/quote"
 )
 
 // begins matches the start of a condition: a key, followed by an operator or by "differs".
@@ -28,7 +28,7 @@ func Parse(text string) (Question, error) {
 		found := begins.FindStringSubmatch(rest)
 		if found == nil {
 			word, _, _ := strings.Cut(rest, " ")
-			return nil, newFault(nil, "%s has no value. %s", engine.Quote(word), example)
+			return nil, newFault(nil, "%s has no value. %s", quote.Input(word), example)
 		}
 		rest = rest[len(found[0]):]
 		c := Condition{Key: strings.Trim(found[1], "/"), Is: Is}
@@ -41,7 +41,7 @@ func Parse(text string) (Question, error) {
 		if c.Is != Differs {
 			c.Value, rest = cutValue(rest)
 			if c.Value == "" {
-				return nil, newFault(nil, "%s has no value. %s", engine.Quote(c.Key), example)
+				return nil, newFault(nil, "%s has no value. %s", quote.Input(c.Key), example)
 			}
 		}
 		q = append(q, c)

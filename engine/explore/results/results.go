@@ -17,6 +17,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/quote"
 )
 
 // head is the first block of each file.
@@ -215,7 +216,7 @@ func parseSchedule(s *engine.Scenario, codes string, a *explore.Answer) error {
 	}
 	events, unknown := s.Schedule(codes)
 	if unknown != nil {
-		return fmt.Errorf("no event is called %s", engine.Quote(unknown[0]))
+		return fmt.Errorf("no event is called %s", quote.Input(unknown[0]))
 	}
 	a.Schedule = events
 	return nil

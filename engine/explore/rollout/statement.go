@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/answer"
+	"interleave/engine/quote"
 )
 
 func (p *Plan) declareEach(statements []answer.Statement, declare func(answer.Statement) error) {
@@ -68,7 +69,7 @@ func (p *Plan) declareNote(s answer.Statement) error {
 			return slices.ContainsFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key })
 		}
 		if !slices.ContainsFunc(scenario.Switches, offersKey) {
-			return fmt.Errorf("no version is called %s", engine.Quote(key))
+			return fmt.Errorf("no version is called %s", quote.Input(key))
 		}
 		note.Versions = append(note.Versions, key)
 	}
@@ -81,7 +82,7 @@ func (p *Plan) eachVersion(keys string, visit func(int)) error {
 	for key := range strings.FieldsSeq(keys) {
 		i := slices.IndexFunc(p.Versions, func(r Row) bool { return r.key == key })
 		if i < 0 {
-			return fmt.Errorf("no other version is called %s", engine.Quote(key))
+			return fmt.Errorf("no other version is called %s", quote.Input(key))
 		}
 		visit(i)
 	}

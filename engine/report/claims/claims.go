@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/claim"
 	"interleave/engine/explore"
 )
 
@@ -21,7 +22,7 @@ const (
 )
 
 // Of returns the way in which a claim is shown.
-func Of(c engine.Claim) Shown {
+func Of(c claim.Claim) Shown {
 	switch {
 	case c.Context():
 		return ByContext
@@ -33,7 +34,7 @@ func Of(c engine.Claim) Shown {
 
 // Row is a claim and what came out.
 type Row struct {
-	Claim   engine.Claim
+	Claim   claim.Claim
 	Shown   Shown
 	Seen    Sight // the answer in the claim's own run; zero for a context claim without a run
 	Control Sight // the answer in the control run; zero for a context claim
@@ -66,7 +67,7 @@ type Searcher func(ctx context.Context, u engine.Setup) (explore.Result, error)
 // Execute runs a claim and its control run. The error names the claim. It says
 // which part of the question is invalid, why a search has no answer, or that
 // the model failed (an engine.Panic).
-func Execute(ctx context.Context, s *engine.Scenario, c engine.Claim, search Searcher) (r Row, err error) {
+func Execute(ctx context.Context, s *engine.Scenario, c claim.Claim, search Searcher) (r Row, err error) {
 	r = Row{Claim: c, Shown: Of(c)}
 	defer func() {
 		if f := engine.Failed(recover()); f != nil {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/engine/enginetest"
 	"interleave/engine/explore"
 	"interleave/engine/report/claims"
@@ -19,13 +20,13 @@ func TestExecute(t *testing.T) {
 	s := hdds17458.Scenario()
 	const setup = "/s/hdds-17458?v=om1.wait.om2.wait"
 	for _, c := range []struct {
-		claim      engine.Claim
+		claim      claim.Claim
 		shown      claims.Shown
 		met        bool
 		seen, link string
 	}{
 		{
-			claim: engine.Claim{
+			claim: claim.Claim{
 				Run:      "preset report at 15",
 				Ask:      "differ answer/4",
 				Expected: "answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT",
@@ -37,7 +38,7 @@ func TestExecute(t *testing.T) {
 			link:  "/s/hdds-17458?k=15&p=report",
 		},
 		{
-			claim: engine.Claim{
+			claim: claim.Claim{
 				Run:      "preset report at 14",
 				Ask:      "can a2; run a2; show om2/applied",
 				Expected: "?",
@@ -48,13 +49,13 @@ func TestExecute(t *testing.T) {
 			link:  "/s/hdds-17458?k=15&p=report",
 		},
 		{
-			claim: engine.Claim{Run: "setup cache-over-db", Ask: "search no-termination progress", Control: "setup wait"},
+			claim: claim.Claim{Run: "setup cache-over-db", Ask: "search no-termination progress", Control: "setup wait"},
 			shown: claims.BySearch,
 			seen:  "no-termination violated at step 6; progress holds; 5,476 states, all of them",
 			link:  "/s/hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.s1.f1&k=0",
 		},
 		{
-			claim: engine.Claim{
+			claim: claim.Claim{
 				Run:      "setup patched",
 				Ask:      "search delete-succeeds",
 				Expected: "delete-succeeds reached at step 12; 7,396 states, all of them",
@@ -65,7 +66,7 @@ func TestExecute(t *testing.T) {
 			link:  setup,
 		},
 		{
-			claim: engine.Claim{
+			claim: claim.Claim{
 				Run:     "setup patched",
 				Ask:     "search agreement; setup shipped; search agreement; setup patched-om1; search agreement",
 				Control: "setup wait",
@@ -74,8 +75,8 @@ func TestExecute(t *testing.T) {
 			seen:  "agreement holds; 7,396 states, all of them; agreement violated at step 15; 5,476 states, all of them; agreement violated at step 14; 6,364 states, all of them",
 			link:  "/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0",
 		},
-		{claim: engine.Claim{Label: engine.LabelContext, Run: "setup patched"}, shown: claims.ByContext, link: setup},
-		{claim: engine.Claim{Label: engine.LabelContext}, shown: claims.ByContext},
+		{claim: claim.Claim{Label: claim.LabelContext, Run: "setup patched"}, shown: claims.ByContext, link: setup},
+		{claim: claim.Claim{Label: claim.LabelContext}, shown: claims.ByContext},
 	} {
 		r, err := claims.Execute(t.Context(), s, c.claim, claims.Once())
 		if err != nil {
@@ -125,14 +126,14 @@ func TestNoAnswer(t *testing.T) {
 		{"preset rise", "search", none, `claim 1-01: preset rise: hdds-17458 has no preset "rise": viz list hdds-17458 prints them`},
 		{"preset report", "show om9/state", none, `claim 1-01: show om9/state: hdds-17458 has no cell "om9/state" in this setup`},
 	} {
-		claim := engine.Claim{ID: "1-01", Run: c.run, Ask: c.ask}
+		claim := claim.Claim{ID: "1-01", Run: c.run, Ask: c.ask}
 		if _, err := claims.Execute(t.Context(), hdds17458.Scenario(), claim, c.search); err == nil || err.Error() != c.want {
 			t.Errorf("%s, %s: the error is %v, want %s", c.run, c.ask, err, c.want)
 		}
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	claim := engine.Claim{ID: "1-01", Run: "setup shipped", Ask: "search"}
+	claim := claim.Claim{ID: "1-01", Run: "setup shipped", Ask: "search"}
 	const want = "claim 1-01: the search of shipped was cancelled"
 	if _, err := claims.Execute(ctx, hdds17458.Scenario(), claim, claims.Once()); err == nil || err.Error() != want {
 		t.Errorf("the error of a cancelled search is %v, want %s", err, want)
@@ -144,7 +145,7 @@ func TestExecuteFails(t *testing.T) {
 	s := enginetest.Failing(enginetest.EffectFails)
 	const want = "claim 1-01: this model failed: hdds-1, the effect of a1 after the events a1.a2: " + enginetest.Boom
 	for _, ask := range []string{"run a1", "search together"} {
-		c := engine.Claim{ID: "1-01", Label: engine.LabelRun, Run: "setup shipped; run a1.a2", Ask: ask, Expected: "x", Control: "setup shipped"}
+		c := claim.Claim{ID: "1-01", Label: claim.LabelRun, Run: "setup shipped; run a1.a2", Ask: ask, Expected: "x", Control: "setup shipped"}
 		r, err := claims.Execute(t.Context(), s, c, claims.Once())
 		var f *engine.Panic
 		if !errors.As(err, &f) || err.Error() != want || r.Met {

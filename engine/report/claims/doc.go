@@ -22,5 +22,5 @@
 // the answer at first: go test -update fills it in. "? search PROPERTY" checks every interleaving.
 // "!" selects a control state that must answer differently, which shows that the test can fail.
 //
-// [engine.ParseClaims] has the details, and [engine.Scenario.Play] the commands.
+// [claim.Parse] has the details, and [engine.Scenario.Play] the commands.
 package claims

@@ -8,6 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/explore"
+	"interleave/engine/quote"
 )
 
 // answerBySearches runs each search of a question. Commands between them lead
@@ -64,7 +65,7 @@ func searchProperties(ctx context.Context, u engine.Setup, properties []string, 
 	for _, p := range properties {
 		a, ok := r.Answer(p)
 		if !ok {
-			return Sight{}, fmt.Errorf("%s has no property %s in the setup %s", u.Scenario().ID, engine.Quote(p), u.Words())
+			return Sight{}, fmt.Errorf("%s has no property %s in the setup %s", u.Scenario().ID, quote.Input(p), u.Words())
 		}
 		lines = append(lines, formatAnswer(a))
 		if a.Found() && a.Failed() && seen.Every {

@@ -1,6 +1,8 @@
 package claims
 
-import "interleave/engine"
+import (
+	"interleave/engine/claim"
+)
 
 const (
 	partlyRun  = "and partly run"
@@ -21,7 +23,7 @@ var spelledNotes = map[string]string{
 }
 
 // SpellNote returns the note of a claim in words that can follow its label. A context claim has none.
-func SpellNote(c engine.Claim) string {
+func SpellNote(c claim.Claim) string {
 	if c.Context() {
 		return ""
 	}

@@ -16,8 +16,10 @@ import (
 	"sync/atomic"
 
 	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/engine/explore"
 	"interleave/engine/report/claims"
+	"interleave/engine/story"
 )
 
 // Notice records how a mutation was noticed.
@@ -62,8 +64,8 @@ type Lab struct {
 	scenario  *engine.Scenario
 	notes     Notes
 	mutations []engine.Mutation
-	claims    []engine.Claim // those that a run of the unchanged model confirms
-	stories   []engine.Story
+	claims    []claim.Claim // those that a run of the unchanged model confirms
+	stories   []story.Story
 	setups    []Setup          // where mutants are searched; the setups of the notes come first
 	before    []explore.Result // each setup's result without a mutation: see baselineResult
 	Threads   int              // of a search; 0: one for each processor
@@ -128,12 +130,12 @@ func New(s *engine.Scenario) (*Lab, error) {
 // playableStories returns the stories that the unchanged model can play, with its current output as the expected
 // output. The output in their files may be outdated, as during go test -update, and every mutant would then differ
 // from it.
-func playableStories(s *engine.Scenario) ([]engine.Story, error) {
-	all, err := s.Tell()
+func playableStories(s *engine.Scenario) ([]story.Story, error) {
+	all, err := story.ReadAll(s.Stories)
 	if err != nil {
 		return nil, err
 	}
-	var stories []engine.Story
+	var stories []story.Story
 	for _, story := range all {
 		scenes, err := playStory(s, story)
 		if err != nil {
@@ -255,7 +257,7 @@ func (l *Lab) searchMutant(ctx context.Context, mutant *engine.Scenario, u engin
 
 // isClaimMet reports whether a claim still gets its expected answer, and its
 // control run a different answer. It is false if the model panics.
-func isClaimMet(ctx context.Context, mutant *engine.Scenario, c engine.Claim) bool {
+func isClaimMet(ctx context.Context, mutant *engine.Scenario, c claim.Claim) bool {
 	r, err := claims.Execute(ctx, mutant, c, nil)
 	return err == nil && r.Met && r.Differs()
 }
@@ -278,7 +280,7 @@ func (l *Lab) firstChangedStory(mutant *engine.Scenario) string {
 }
 
 // playStory plays a story in a scenario, and returns a panic as an error.
-func playStory(mutant *engine.Scenario, story engine.Story) (scenes []engine.StoryPosition, err error) {
+func playStory(mutant *engine.Scenario, story story.Story) (scenes []engine.StoryPosition, err error) {
 	if f := engine.Contain(func() { scenes, err = mutant.Play(story) }); f != nil {
 		return nil, f
 	}

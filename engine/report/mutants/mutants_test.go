@@ -6,6 +6,7 @@ import (
 	"testing/fstest"
 
 	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/engine/report/mutants"
 	"interleave/scenarios/hdds13086"
 )
@@ -16,12 +17,12 @@ func TestAlreadyFailing(t *testing.T) {
 	const harmless, visible = "double move", "drop move: hasMoved"
 	for name, c := range map[string]struct {
 		stories fs.FS
-		claims  []engine.Claim
+		claims  []claim.Claim
 		visible mutants.By
 	}{
 		"a story without output":  {stories: story("> preset report\n"), visible: mutants.ByStory},
 		"a story that cannot run": {stories: story("> preset unknown\n"), visible: mutants.ByNothing},
-		"a wrong claim":           {claims: []engine.Claim{wrongClaim()}, visible: mutants.ByNothing},
+		"a wrong claim":           {claims: []claim.Claim{wrongClaim()}, visible: mutants.ByNothing},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := *hdds13086.Scenario()
@@ -36,7 +37,7 @@ func TestAlreadyFailing(t *testing.T) {
 	}
 }
 
-func wrongClaim() engine.Claim {
+func wrongClaim() claim.Claim {
 	c := hdds13086.Scenario().Claims[0]
 	c.Expected = "something else"
 	return c

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/quote"
 )
 
 // Notes holds a scenario's mutants.txt, which has these kinds of line:
@@ -68,7 +69,7 @@ func ReadNotes(s *engine.Scenario) (Notes, error) {
 		if words, ok := strings.CutPrefix(text, "small "); ok {
 			small, err := strconv.Atoi(words)
 			if err != nil {
-				return n, fmt.Errorf("%s, mutants.txt:%d: small takes a number of states, not %s", s.ID, line, engine.Quote(words))
+				return n, fmt.Errorf("%s, mutants.txt:%d: small takes a number of states, not %s", s.ID, line, quote.Input(words))
 			}
 			n.Small = small
 			continue

@@ -8,11 +8,12 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/render/diagram"
+	"interleave/engine/story"
 )
 
 // Story returns the notes on a model as a stories/walk.txt, with the output of its commands.
 func Story(s *engine.Scenario, stops []Stop) (string, error) {
-	story := engine.Story{Name: "walk", Title: s.Title}
+	walk := story.Story{Name: "walk", Title: s.Title}
 	for i, stop := range stops {
 		if stop.Problem != "" {
 			return "", fmt.Errorf("note %d is at a step that this model does not have: move it to another one", i+1)
@@ -21,24 +22,24 @@ func Story(s *engine.Scenario, stops []Stop) (string, error) {
 		state := stop.State
 		drawn := diagram.New(s, engine.Replay(state.Setup.Machine(), state.Schedule[:state.Step]), state.Step, state.Step)
 		if cells := stop.Cells(drawn.Scene); cells != nil {
-			blocks = append(blocks, engine.Block{Command: "show", Args: strings.Join(cells, " ")})
+			blocks = append(blocks, story.Block{Command: "show", Args: strings.Join(cells, " ")})
 		}
 		header := fmt.Sprintf("## %s\n{{chapter note-%d unchecked}}", titleSigns.ReplaceAllString(stop.PlainTitle(), `\$0`), i+1)
 		blocks[0].Text = strings.TrimSpace(header + "\n\n" + escapeForStory(stop.Text))
-		story.Blocks = append(story.Blocks, blocks...)
+		walk.Blocks = append(walk.Blocks, blocks...)
 	}
-	scenes, err := s.Play(story)
+	scenes, err := s.Play(walk)
 	for i, played := range scenes {
-		story.Blocks[i].Want = played.Output
+		walk.Blocks[i].Want = played.Output
 	}
-	return story.Format(), err
+	return walk.Format(), err
 }
 
 // commandsToReach returns the commands that lead from the last of the earlier stops to a stop.
-func commandsToReach(stop Stop, earlier []Stop) []engine.Block {
+func commandsToReach(stop Stop, earlier []Stop) []story.Block {
 	state := stop.State
 	from := 0
-	var blocks []engine.Block
+	var blocks []story.Block
 	if last := len(earlier) - 1; last >= 0 && earlier[last].IsOn(state) && earlier[last].State.Step < state.Step {
 		from = earlier[last].State.Step
 	} else {
@@ -46,10 +47,10 @@ func commandsToReach(stop Stop, earlier []Stop) []engine.Block {
 		for _, a := range state.Setup.Against(state.Scenario.Default()) {
 			words = append(words, a.Key+"="+a.Choice)
 		}
-		blocks = append(blocks, engine.Block{Command: "setup", Args: strings.Join(words, " ")})
+		blocks = append(blocks, story.Block{Command: "setup", Args: strings.Join(words, " ")})
 	}
 	if from < state.Step {
-		blocks = append(blocks, engine.Block{Command: "run", Args: state.Scenario.Codes(state.Schedule[from:state.Step])})
+		blocks = append(blocks, story.Block{Command: "run", Args: state.Scenario.Codes(state.Schedule[from:state.Step])})
 	}
 	return blocks
 }

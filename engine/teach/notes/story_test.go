@@ -11,8 +11,8 @@ import (
 
 	"github.com/yuin/goldmark"
 
-	"interleave/engine"
 	"interleave/engine/enginetest"
+	"interleave/engine/story"
 	"interleave/engine/teach/notes"
 	"interleave/engine/teach/notestest"
 	"interleave/engine/teach/walkthrough"
@@ -45,7 +45,7 @@ func TestDraftScenarioAcceptsStory(t *testing.T) {
 		if faults := enginetest.WalkthroughFaults(s, w); faults != nil {
 			t.Fatalf("the exported story has the faults %q, want none:\n%s", faults, text)
 		}
-		if story, err := engine.ParseStory("walk", text); err != nil || story.Format() != text || len(w.Chapters) != len(stops) {
+		if story, err := story.Parse("walk", text); err != nil || story.Format() != text || len(w.Chapters) != len(stops) {
 			t.Fatalf("the file is not in the form of a story with %d chapters: %v\n%s", len(stops), err, text)
 		}
 		for i, c := range w.Chapters {

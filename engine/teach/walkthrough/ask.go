@@ -10,6 +10,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/quote"
+	"interleave/engine/story"
 )
 
 // A question offers a few answers, one of them right.
@@ -41,7 +43,7 @@ type questionRun struct {
 	reader
 	before     engine.StoryPosition
 	commands   []string
-	inspection engine.Block
+	inspection story.Block
 }
 
 // buildQuestion parses the offered answers, and finds the right one by playing the commands. For
@@ -67,7 +69,7 @@ func (r questionRun) buildQuestion(text string, offers []string) (*Question, err
 			c.At = right.At
 			rights++
 		case o.why == "":
-			return nil, fmt.Errorf("the answer %s is wrong, because the model says %s: write behind it why, as in \"- %s | It …\"", engine.Quote(o.text), engine.Quote(right.Text), o.text)
+			return nil, fmt.Errorf("the answer %s is wrong, because the model says %s: write behind it why, as in \"- %s | It …\"", quote.Input(o.text), quote.Input(right.Text), o.text)
 		case o.rightIn == "":
 			for _, other := range others {
 				if o.matchesOutcome(other) && c.Where == "" {
@@ -83,10 +85,10 @@ func (r questionRun) buildQuestion(text string, offers []string) (*Question, err
 		q.Choices = append(q.Choices, c)
 	}
 	if rights == 0 {
-		return nil, fmt.Errorf("no answer is right: the model says %s, so write \"- %s\"", engine.Quote(right.Text), right.Text)
+		return nil, fmt.Errorf("no answer is right: the model says %s, so write \"- %s\"", quote.Input(right.Text), right.Text)
 	}
 	if rights > 1 {
-		return nil, fmt.Errorf("%d answers are right: the model says %s, so leave one of them", rights, engine.Quote(right.Text))
+		return nil, fmt.Errorf("%d answers are right: the model says %s, so leave one of them", rights, quote.Input(right.Text))
 	}
 	if r.inspection.Command == "show" {
 		q.Cells = partFromScene(r.scenario, r.before).matchingCellKeys(r.inspection.Args)
@@ -149,9 +151,9 @@ func (r questionRun) findRunWhereRight(o offeredAnswer) (where string, at addres
 	}
 	p := partFromScene(r.scenario, scene)
 	if got := r.outcomeFromOutput(p, scene.Output); !o.matchesOutcome(got) {
-		value := engine.Quote(o.value)
-		run := engine.Quote(o.rightIn)
-		return "", at, fmt.Errorf("%s is not the outcome of %s: that is %s", value, run, engine.Quote(got.Text))
+		value := quote.Input(o.value)
+		run := quote.Input(o.rightIn)
+		return "", at, fmt.Errorf("%s is not the outcome of %s: that is %s", value, run, quote.Input(got.Text))
 	}
 	name, _, _ := strings.Cut(strings.TrimPrefix(o.rightIn, "preset "), " ")
 	return "in the preset " + name, p.At, nil

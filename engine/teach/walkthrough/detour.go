@@ -8,6 +8,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/quote"
+	"interleave/engine/story"
 )
 
 // detourPrefix begins a line that describes a [Detour].
@@ -67,7 +69,7 @@ func (m *Move) Components() []string {
 }
 
 // detourLines returns the lines of a block that describe detours, without their prefix.
-func detourLines(b engine.Block) (lines []string) {
+func detourLines(b story.Block) (lines []string) {
 	for line := range strings.Lines(b.Text) {
 		if rest, ok := strings.CutPrefix(line, detourPrefix); ok {
 			lines = append(lines, strings.TrimSpace(rest))
@@ -78,13 +80,13 @@ func detourLines(b engine.Block) (lines []string) {
 
 // offersRivalOrder reports whether a block offers another order of events, in a line with a label,
 // events and a sentence.
-func offersRivalOrder(b engine.Block) bool {
+func offersRivalOrder(b story.Block) bool {
 	return slices.ContainsFunc(detourLines(b), func(line string) bool { return strings.Count(line, " | ") >= 2 })
 }
 
 // playDetours plays the alternatives to the move m of block b, and returns them. before is the
 // state in which the reader chooses.
-func playDetours(m *Move, b engine.Block, before Part) ([]Detour, error) {
+func playDetours(m *Move, b story.Block, before Part) ([]Detour, error) {
 	lines := detourLines(b)
 	switch {
 	case m.IsFlip():
@@ -109,7 +111,7 @@ func playRivalOrder(m *Move, line string, before Part) (Detour, error) {
 	at := before.At
 	events, unknown := at.Scenario.Schedule(fields[1])
 	if len(unknown) > 0 || len(events) == 0 {
-		return Detour{}, fmt.Errorf("%s has no event %s", at.Scenario.ID, engine.Quote(append(unknown, fields[1])[0]))
+		return Detour{}, fmt.Errorf("%s has no event %s", at.Scenario.ID, quote.Input(append(unknown, fields[1])[0]))
 	}
 	if events[0] == m.Event.Event {
 		return Detour{}, fmt.Errorf("the rival begins with %s, as the move does: write another order", m.Event.Code)

@@ -10,6 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/quote"
 )
 
 // An Experiment is a grid of runs that the reader tries. Its columns are choices, and its rows versions.
@@ -230,7 +231,7 @@ func (t *Trial) play(start Part, row, column axis, rest int) error {
 	second, alsoUnknown := s.Schedule(played)
 	unknown = append(unknown, alsoUnknown...)
 	if len(unknown) > 0 {
-		return fmt.Errorf("%s has no event %s", s.ID, engine.Quote(unknown[0]))
+		return fmt.Errorf("%s has no event %s", s.ID, quote.Input(unknown[0]))
 	}
 	all := slices.Concat(prefix, first, second)
 	from := len(prefix) + len(first)
@@ -264,7 +265,7 @@ func (t *Trial) checkValues(values string) error {
 			return t.unknownCellError(key)
 		}
 		if cell.Value != want {
-			return fmt.Errorf("%s is %s there, and not %s", key, engine.Quote(cell.Value), engine.Quote(want))
+			return fmt.Errorf("%s is %s there, and not %s", key, quote.Input(cell.Value), quote.Input(want))
 		}
 	}
 	for _, mark := range Marks(t.Text) {

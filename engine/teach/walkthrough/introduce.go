@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/quote"
 	"interleave/engine/scene"
 )
 
@@ -210,7 +211,7 @@ func (p Part) resolveDiagramName(name string) (string, error) {
 		return key, nil
 	}
 	known := slices.Compact(slices.Sorted(slices.Values(append(titles, others...))))
-	return "", fmt.Errorf("the stage has no %s: write one of %s", engine.Quote(name), strings.Join(known, ", "))
+	return "", fmt.Errorf("the stage has no %s: write one of %s", quote.Input(name), strings.Join(known, ", "))
 }
 
 // hideUntilIntroduced marks as blank, in each part, the names that only a later part introduces.

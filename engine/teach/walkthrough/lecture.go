@@ -11,6 +11,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/quote"
 )
 
 // lectureFolder has the lectures of a scenario, among its stories.
@@ -90,7 +91,7 @@ func (l *Lecture) errorAt(line int, format string, args ...any) error {
 // checkName returns an error if the lecture's name cannot stand in an address, or is that of an earlier lecture.
 func (l *Lecture) checkName(earlier []*Lecture) error {
 	if !chapterNamePattern.MatchString(l.Name) || l.Name == address.ShortVersion {
-		return l.errorAt(1, "a link cannot have the name %s: rename the file, with small letters, digits and hyphens", engine.Quote(l.Name))
+		return l.errorAt(1, "a link cannot have the name %s: rename the file, with small letters, digits and hyphens", quote.Input(l.Name))
 	}
 	if other, _ := FindStop(earlier, address.Chapter{Lecture: l.Name}); other != nil {
 		return l.errorAt(1, "%s has a lecture of this name, too: rename the file", other.Host.ID)
@@ -121,7 +122,7 @@ func (l *Lecture) addBug(section lectureSection, all []*engine.Scenario) error {
 		for _, s := range all {
 			ids = append(ids, s.ID)
 		}
-		return l.errorAt(section.line, "there is no report %s%s", engine.Quote(id), engine.Suggest(id, ids))
+		return l.errorAt(section.line, "there is no report %s%s", quote.Input(id), engine.Suggest(id, ids))
 	}
 	contents, err := Open(s)
 	if err != nil {
@@ -136,7 +137,7 @@ func (l *Lecture) addBug(section lectureSection, all []*engine.Scenario) error {
 	for _, name := range names {
 		i := slices.Index(known, name)
 		if i < 0 {
-			return l.errorAt(section.line, "the walkthrough of %s has no chapter %s%s", s.ID, engine.Quote(name), engine.Suggest(name, known))
+			return l.errorAt(section.line, "the walkthrough of %s has no chapter %s%s", s.ID, quote.Input(name), engine.Suggest(name, known))
 		}
 		at := address.Chapter{Scenario: s, Name: name}
 		stop := Stop{At: at, Title: contents.Chapters[i], Minutes: contents.Minutes[i], Bug: len(l.Bugs), Read: read}

@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/story"
 )
 
 // movePrefix begins the line that hands the next command to the reader.
@@ -29,7 +30,7 @@ func (m *Move) IsFlip() bool { return len(m.Switches) > 0 }
 
 // cutMoveInstruction returns the instruction of a block's line that begins with "! ", or false if
 // it has no such line.
-func cutMoveInstruction(b engine.Block) (text string, ok bool) {
+func cutMoveInstruction(b story.Block) (text string, ok bool) {
 	for line := range strings.Lines(b.Text) {
 		if text, ok := strings.CutPrefix(line, movePrefix); ok {
 			return strings.TrimSpace(text), true

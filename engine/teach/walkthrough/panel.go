@@ -8,6 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/quote"
 )
 
 // A Panel is one of the diagrams that a lecture's own chapter draws side by side. It is that of a chapter which the
@@ -35,7 +36,7 @@ func (l *Lecture) findPanels(section lectureSection) (panels []Panel, err error)
 		chapter, captions, _ := strings.Cut(markArguments(line, besideMark), " | ")
 		n := slices.IndexFunc(l.Stops, func(s Stop) bool { return s.Bug > 0 && s.At.Scenario.ID+" "+s.At.Name == chapter })
 		if n < 0 {
-			return nil, l.errorAt(section.line+i, "the lecture teaches no chapter %s%s", engine.Quote(chapter), engine.Suggest(chapter, taught))
+			return nil, l.errorAt(section.line+i, "the lecture teaches no chapter %s%s", quote.Input(chapter), engine.Suggest(chapter, taught))
 		}
 		panels = append(panels, Panel{Stop: l.Stops[n], Failure: Part{Text: strings.ReplaceAll(captions, " | ", "\n\n")}})
 	}
@@ -76,13 +77,13 @@ func judgeByWaiting(offers []string, panels []Panel) (choices []Choice, err erro
 		o := parseOfferedAnswer(line)
 		i := slices.IndexFunc(panels, func(p Panel) bool { return p.At.Scenario.ID == o.value })
 		if i < 0 {
-			return nil, fmt.Errorf("the chapter draws no report %s: write the ID of one behind the answer, as in \"- %s = ID\"", engine.Quote(o.value), o.text)
+			return nil, fmt.Errorf("the chapter draws no report %s: write the ID of one behind the answer, as in \"- %s = ID\"", quote.Input(o.value), o.text)
 		}
 		isRight := panels[i].Settles
 		if isRight {
 			rights++
 		} else if o.why == "" {
-			return nil, fmt.Errorf("the answer %s is wrong, because the replicas of %s do not converge by themselves: write behind it why", engine.Quote(o.text), o.value)
+			return nil, fmt.Errorf("the answer %s is wrong, because the replicas of %s do not converge by themselves: write behind it why", quote.Input(o.text), o.value)
 		}
 		choices = append(choices, Choice{Key: o.key, Text: o.text, Why: o.why, Right: isRight})
 	}

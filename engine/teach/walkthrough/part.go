@@ -10,6 +10,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/claim"
+	"interleave/engine/quote"
 )
 
 // A Part is a state of the model with the narration that goes with it.
@@ -93,11 +95,11 @@ func Marks(text string) []string {
 // A Mark holds the text that replaces a placeholder of a narration, and what that text refers to.
 type Mark struct {
 	Text      string
-	Cell      string       // key of the cell whose value it is; empty for another mark
-	Component string       // key of the component that it names
-	Claim     engine.Claim // that it names
-	Place     string       // key of the place that it points at, in Component or else in all nodes
-	Targets   string       // keys of the cells that it points at, with spaces between them
+	Cell      string      // key of the cell whose value it is; empty for another mark
+	Component string      // key of the component that it names
+	Claim     claim.Claim // that it names
+	Place     string      // key of the place that it points at, in Component or else in all nodes
+	Targets   string      // keys of the cells that it points at, with spaces between them
 }
 
 // Fill gives what stands in place of a mark, written without its braces.
@@ -149,7 +151,7 @@ var markFillers = map[string]func(p Part, arg string) (Mark, error){
 	"next": func(p Part, code string) (Mark, error) {
 		n, ok := p.trace.Machine.Find(code)
 		if !ok {
-			return Mark{}, fmt.Errorf("there is no event %s", engine.Quote(code))
+			return Mark{}, fmt.Errorf("there is no event %s", quote.Input(code))
 		}
 		return Mark{Text: p.trace.Machine.Words(p.trace.Steps[p.At.Step].State, n).Sentence}, nil
 	},
@@ -167,7 +169,7 @@ var markFillers = map[string]func(p Part, arg string) (Mark, error){
 	"blocked": func(p Part, code string) (Mark, error) {
 		n, ok := p.trace.Machine.Find(code)
 		if !ok {
-			return Mark{}, fmt.Errorf("there is no event %s", engine.Quote(code))
+			return Mark{}, fmt.Errorf("there is no event %s", quote.Input(code))
 		}
 		_, _, reason := p.trace.Machine.Step(p.trace.Steps[p.At.Step].State, n)
 		if reason == "" {
@@ -183,12 +185,12 @@ var markFillers = map[string]func(p Part, arg string) (Mark, error){
 			i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return p.At.Setup.Is(sw.Key, o.Key) })
 			return Mark{Text: sw.Choices[i].Title, Component: component}, nil
 		}
-		return Mark{}, fmt.Errorf("component %s has no version", engine.Quote(component))
+		return Mark{}, fmt.Errorf("component %s has no version", quote.Input(component))
 	},
 	"claim": func(p Part, id string) (Mark, error) {
 		claim, ok := findClaim(p.At.Scenario, id)
 		if !ok {
-			return Mark{}, fmt.Errorf("%s has no claim %s", p.At.Scenario.ID, engine.Quote(id))
+			return Mark{}, fmt.Errorf("%s has no claim %s", p.At.Scenario.ID, quote.Input(id))
 		}
 		_, number, _ := strings.Cut(id, "-")
 		return Mark{Text: "claim " + number, Claim: claim}, nil
@@ -197,7 +199,7 @@ var markFillers = map[string]func(p Part, arg string) (Mark, error){
 		id, figure, _ := strings.Cut(arg, " ")
 		claim, ok := findClaim(p.At.Scenario, id)
 		if !ok || figure == "" || !strings.Contains(strings.Join(strings.Fields(claim.Text), " "), figure) {
-			return Mark{}, fmt.Errorf("claim %s does not say %s", engine.Quote(id), engine.Quote(figure))
+			return Mark{}, fmt.Errorf("claim %s does not say %s", quote.Input(id), quote.Input(figure))
 		}
 		return Mark{Text: figure, Claim: claim}, nil
 	},
@@ -211,7 +213,7 @@ func (p Part) findVerdict(name string) (engine.PropertyStatus, error) {
 			return v, nil
 		}
 	}
-	return engine.PropertyStatus{}, fmt.Errorf("there is no property %s in this setup", engine.Quote(name))
+	return engine.PropertyStatus{}, fmt.Errorf("there is no property %s in this setup", quote.Input(name))
 }
 
 // unknownCellError returns the error for an unknown key, which suggests a similar one.
@@ -220,7 +222,7 @@ func (p Part) unknownCellError(key string) error {
 	for _, v := range p.view.Values() {
 		keys = append(keys, v.Key)
 	}
-	return fmt.Errorf("there is no cell %s%s", engine.Quote(key), engine.Suggest(key, keys))
+	return fmt.Errorf("there is no cell %s%s", quote.Input(key), engine.Suggest(key, keys))
 }
 
 // Told returns the keys of the cells and of the components that the part mentions or shows.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/quote"
 	"interleave/engine/scene"
 )
 
@@ -52,7 +53,7 @@ func (p Part) findPlace(name string) (placeName, error) {
 			}
 		}
 	}
-	return placeName{}, fmt.Errorf("the stage has no place %s%s", engine.Quote(name), engine.Suggest(name, known))
+	return placeName{}, fmt.Errorf("the stage has no place %s%s", quote.Input(name), engine.Suggest(name, known))
 }
 
 // fillPointer fills in the mark {{at TARGET: words}}, whose target is a place or patterns of cells.

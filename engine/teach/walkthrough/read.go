@@ -8,14 +8,17 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/claim"
+	"interleave/engine/quote"
+	"interleave/engine/story"
 )
 
 // reader turns the blocks of a story into chapters.
 type reader struct {
 	scenario *engine.Scenario
-	story    engine.Story
+	story    story.Story
 	lines    []string // of its file
-	blocks   []engine.Block
+	blocks   []story.Block
 	scenes   []engine.StoryPosition // after each block
 }
 
@@ -25,7 +28,7 @@ const heading = "## "
 var escapedSign = regexp.MustCompile(`\\([[:punct:]])`)
 
 // cutChapterTitle returns the title of the chapter that a block begins, or false if it begins none.
-func cutChapterTitle(b engine.Block) (title string, begins bool) {
+func cutChapterTitle(b story.Block) (title string, begins bool) {
 	line, _, _ := strings.Cut(b.Text, "\n")
 	title, begins = strings.CutPrefix(line, heading)
 	return escapedSign.ReplaceAllString(title, "$1"), begins
@@ -113,7 +116,7 @@ func (r reader) readChapter(from, to int) (c Chapter, err error) {
 }
 
 // waitsForReader reports whether a block has a question or a move.
-func waitsForReader(b engine.Block) bool {
+func waitsForReader(b story.Block) bool {
 	_, moves := cutMoveInstruction(b)
 	return moves || b.Ask != ""
 }
@@ -215,7 +218,7 @@ func (r reader) extractClaimsAndNarration(c *Chapter, from, to int) (map[int]str
 				for _, id := range strings.Fields(strings.TrimSuffix(ids, "}}")) {
 					claim, ok := findClaim(r.scenario, id)
 					if !ok {
-						problem := fmt.Errorf("%s has no claim %s: claims.txt has their numbers", r.scenario.ID, engine.Quote(id))
+						problem := fmt.Errorf("%s has no claim %s: claims.txt has their numbers", r.scenario.ID, quote.Input(id))
 						return nil, r.errorAtLine(from+i, from+i+1, line, problem)
 					}
 					c.Claims = append(c.Claims, claim)
@@ -238,10 +241,10 @@ func isDirective(line string) bool {
 	return isOutlineLine(line) || isExperimentLine(line)
 }
 
-func findClaim(s *engine.Scenario, id string) (engine.Claim, bool) {
-	i := slices.IndexFunc(s.Claims, func(c engine.Claim) bool { return c.ID == id })
+func findClaim(s *engine.Scenario, id string) (claim.Claim, bool) {
+	i := slices.IndexFunc(s.Claims, func(c claim.Claim) bool { return c.ID == id })
 	if i < 0 {
-		return engine.Claim{}, false
+		return claim.Claim{}, false
 	}
 	return s.Claims[i], true
 }

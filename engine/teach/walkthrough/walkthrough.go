@@ -9,6 +9,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/claim"
+	"interleave/engine/story"
 )
 
 // walkthroughFile names the story that is a scenario's walkthrough.
@@ -31,10 +33,10 @@ type Chapter struct {
 	About
 	N      int // from 1
 	Title  string
-	Claims []engine.Claim // that it shows
-	Ask    *Question      // nil: it asks nothing
-	Move   *Move          // nil: the reader makes none
-	Before Part           // what stands beside the question or the move; empty without them
+	Claims []claim.Claim // that it shows
+	Ask    *Question     // nil: it asks nothing
+	Move   *Move         // nil: the reader makes none
+	Before Part          // what stands beside the question or the move; empty without them
 	Shown  Part
 
 	Takeaway Takeaway
@@ -146,7 +148,7 @@ func readContents(s *engine.Scenario, file string) (Contents, error) {
 }
 
 // asks reports whether a block has a question, two orders or an experiment.
-func asks(b engine.Block) bool {
+func asks(b story.Block) bool {
 	return b.Ask != "" || offersRivalOrder(b) || strings.Contains(b.Text, experimentMark)
 }
 
@@ -158,8 +160,8 @@ const (
 )
 
 // speakingMinutes returns the time that a speaker needs for the blocks of a chapter.
-func speakingMinutes(chapter []engine.Block) int {
-	hasMove := func(b engine.Block) bool { return strings.Contains("\n"+b.Text, "\n"+movePrefix) }
+func speakingMinutes(chapter []story.Block) int {
+	hasMove := func(b story.Block) bool { return strings.Contains("\n"+b.Text, "\n"+movePrefix) }
 	switch {
 	case slices.ContainsFunc(chapter, asks):
 		return minutesToAsk
@@ -179,7 +181,7 @@ func parseStoryFile(s *engine.Scenario, file string) (r reader, title string, er
 	if err != nil {
 		return r, "", fmt.Errorf("walkthrough of %s: %w", s.ID, err)
 	}
-	story, err := engine.ParseStory(file, string(text))
+	story, err := story.Parse(file, string(text))
 	if err != nil {
 		return r, "", err
 	}

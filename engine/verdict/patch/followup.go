@@ -10,6 +10,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/answer"
 	"interleave/engine/explore/rollout"
+	"interleave/engine/quote"
 )
 
 // A Closer is the smallest follow-up that passes a row which the patch fails.
@@ -109,7 +110,7 @@ func (p *Plan) adjustRun(preset engine.Preset, statement answer.Statement) (engi
 	setup, err := p.scenario.Setup(preset.Setup + " " + statement.Value("set"))
 	more, unknown := p.scenario.Schedule(statement.Value("then"))
 	if len(unknown) > 0 {
-		err = fmt.Errorf("no event is called %s", engine.Quote(unknown[0]))
+		err = fmt.Errorf("no event is called %s", quote.Input(unknown[0]))
 	}
 	return setup, slices.Concat(events, more), err
 }

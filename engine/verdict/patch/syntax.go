@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/answer"
+	"interleave/engine/claim"
 )
 
 // pointKeys are the words with which an indented line of a point can begin.
@@ -41,7 +42,7 @@ func checkSyntax(s *engine.Scenario, point answer.Statement) error {
 		return errors.New("only a gap under leaves: that is not new can be old")
 	}
 	for _, id := range point.Values("claim") {
-		if !slices.ContainsFunc(s.Claims, func(c engine.Claim) bool { return c.ID == id }) {
+		if !slices.ContainsFunc(s.Claims, func(c claim.Claim) bool { return c.ID == id }) {
 			return fmt.Errorf("there is no claim %q", id)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"interleave/engine/enginetest"
 	"interleave/engine/explore"
 	"interleave/engine/scene"
+	"interleave/engine/story"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/kit/cluster"
 )
@@ -206,7 +207,7 @@ func TestStoryTellsWhenAMessageWasSent(t *testing.T) {
 		s.Init = nil
 		s.Steps = []talkStep{{Name: "send", Key: "s", Label: "{0} sends", Do: func(t talkTurn) { t.Broadcast(1) }}}
 	})
-	story, err := engine.ParseStory("sent", "# A message\n\n> run s1\n\n> run -v d2-1\n\n> run -v at 2\n")
+	story, err := story.Parse("sent", "# A message\n\n> run s1\n\n> run -v d2-1\n\n> run -v at 2\n")
 	if err != nil {
 		t.Fatal(err)
 	}

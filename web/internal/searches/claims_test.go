@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/engine/report/claims"
 	"interleave/scenarios/hdds17458"
 )
@@ -26,9 +27,9 @@ func (m slow) Space(s engine.State, l engine.Limits) engine.Space {
 func TestClaimsAreTriedAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := hdds17458.Scenario()
-		for _, claim := range s.Claims {
-			if claims.Of(claim) == claims.BySearch {
-				s.Claims = []engine.Claim{claim}
+		for _, c := range s.Claims {
+			if claims.Of(c) == claims.BySearch {
+				s.Claims = []claim.Claim{c}
 				break
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/engine/explore"
 	"interleave/engine/explore/ask"
 	"interleave/engine/explore/results"
@@ -163,7 +164,7 @@ const (
 func (p *Pool) Claims(s *engine.Scenario) (rows []claims.Row, more bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	key := func(c engine.Claim) Key { return Key{Setup: s.Default(), Kind: Claim, Subject: c.ID} }
+	key := func(c claim.Claim) Key { return Key{Setup: s.Default(), Kind: Claim, Subject: c.ID} }
 	for _, c := range slices.Backward(s.Claims) { // the last one that is queued runs first
 		old := p.jobs[key(c)]
 		again := old != nil && old.Stage == Done && old.claim.Open() && time.Since(old.lastUsed) >= claimRetryDelay
@@ -195,7 +196,7 @@ func (p *Pool) AwaitClaims(ctx context.Context, s *engine.Scenario) {
 // checkClaim runs the test of a claim. The addresses of its result are those for the Report's links.
 func (p *Pool) checkClaim(ctx context.Context, k Key) claims.Row {
 	s := k.Setup.Scenario()
-	claim := s.Claims[slices.IndexFunc(s.Claims, func(c engine.Claim) bool { return c.ID == k.Subject })]
+	claim := s.Claims[slices.IndexFunc(s.Claims, func(c claim.Claim) bool { return c.ID == k.Subject })]
 	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
 	defer cancel()
 	row, err := claims.Execute(ctx, s, claim, p.searchForClaim)

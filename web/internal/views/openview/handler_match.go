@@ -13,6 +13,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/match"
+	"interleave/engine/quote"
 	"interleave/engine/recorded"
 	"interleave/engine/sentences"
 	"interleave/web/internal/httpx"
@@ -137,7 +138,7 @@ func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchRe
 	if name := r.FormValue("setup"); name != "" {
 		u, ok := sc.Named(name)
 		if !ok {
-			return nil, fmt.Errorf("%s has no setup %s: choose one of the list", sc.ID, engine.Quote(name))
+			return nil, fmt.Errorf("%s has no setup %s: choose one of the list", sc.ID, quote.Input(name))
 		}
 		setups = []engine.Setup{u}
 	}

@@ -9,8 +9,8 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/quote"
 	"interleave/store"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
@@ -71,7 +71,7 @@ func (h *LinkHandler) ParseShareForm(w http.ResponseWriter, r *http.Request) (ta
 	case err != nil:
 		return target, back, err
 	case a.Unknown != nil:
-		sentence := fmt.Sprintf("%s has no event %s, so no short link was made.", a.Scenario.Issue, engine.Quote(a.Unknown[0]))
+		sentence := fmt.Sprintf("%s has no event %s, so no short link was made.", a.Scenario.Issue, quote.Input(a.Unknown[0]))
 		return target, back, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentence}
 	case !target.IsState():
 		const sentence = "Give the whole link of a state or a chapter. The Share menu has it."

@@ -5,26 +5,26 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine"
 	"interleave/engine/answer"
+	"interleave/engine/claim"
 	"interleave/engine/report/claims"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict/patch"
 )
 
 // filterLabels lists the evidence labels of claims in the order of the filter.
-var filterLabels = []engine.Label{engine.LabelRun, engine.LabelRead, engine.LabelArgued, engine.LabelModel, engine.LabelContext}
+var filterLabels = []claim.Label{claim.LabelRun, claim.LabelRead, claim.LabelArgued, claim.LabelModel, claim.LabelContext}
 
-var labelWords = map[engine.Label]string{
-	engine.LabelRun:     "run",
-	engine.LabelRead:    "read from code",
-	engine.LabelArgued:  "argued",
-	engine.LabelModel:   "model alone",
-	engine.LabelContext: "context",
+var labelWords = map[claim.Label]string{
+	claim.LabelRun:     "run",
+	claim.LabelRead:    "read from code",
+	claim.LabelArgued:  "argued",
+	claim.LabelModel:   "model alone",
+	claim.LabelContext: "context",
 }
 
-func (v aboutView) hasLabel(label engine.Label) bool {
-	return slices.ContainsFunc(v.Scenario.Claims, func(c engine.Claim) bool { return c.Label == label })
+func (v aboutView) hasLabel(label claim.Label) bool {
+	return slices.ContainsFunc(v.Scenario.Claims, func(c claim.Claim) bool { return c.Label == label })
 }
 
 // claimsSummary says how many claims there are, and how many have each result in the table.
@@ -63,7 +63,7 @@ func (v aboutView) countLimitedClaims() (count int) {
 }
 
 // claimNumber returns the part of a claim's ID that follows the report's.
-func claimNumber(c engine.Claim) string {
+func claimNumber(c claim.Claim) string {
 	_, number, _ := strings.Cut(c.ID, "-")
 	return number
 }
@@ -82,7 +82,7 @@ type claimResult struct{ mark, tone, word string }
 var limitedClaim = claimResult{"▲", "w", "confirmed, but not in every setup"}
 
 // claimResult returns how the table shows the result of a claim.
-func (v aboutView) claimResult(c engine.Claim, r claims.Row) claimResult {
+func (v aboutView) claimResult(c claim.Claim, r claims.Row) claimResult {
 	switch {
 	case c.Context():
 		return claimResult{"–", "q", "not in the model"}
@@ -99,7 +99,7 @@ func (v aboutView) claimResult(c engine.Claim, r claims.Row) claimResult {
 }
 
 // describeMethod says how a claim is tested, or why it has no result.
-func describeMethod(c engine.Claim, r claims.Row) string {
+func describeMethod(c claim.Claim, r claims.Row) string {
 	switch {
 	case r.Err != nil && !c.Context():
 		return r.Err.Error()

@@ -12,7 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"strings"
 
-	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/engine/report/claims"
 	"interleave/engine/sentences"
 )
@@ -115,7 +115,7 @@ func (v aboutView) claimsSection() templ.Component {
 }
 
 //go:noinline
-func (v aboutView) claimItem(c engine.Claim, r claims.Row) templ.Component {
+func (v aboutView) claimItem(c claim.Claim, r claims.Row) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -11,6 +11,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/quote"
 	"interleave/engine/teach/notes"
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/httpx"
@@ -126,7 +127,7 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 	}
 	to, note, ok := resolve(at, whole)
 	if !ok {
-		detail := fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, engine.Quote(at.Name))
+		detail := fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, quote.Input(at.Name))
 		begin := page.NavLink{Label: "Begin the walkthrough", Href: h.FirstChapterURL(at.Scenario)}
 		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is nothing here", detail, begin)
 	}

@@ -8,6 +8,7 @@ import (
 	"interleave/cmd/viz/cli/internal/app"
 	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/engine/report/claims"
 )
 
@@ -66,7 +67,7 @@ type ClaimJSON struct {
 	ID        string       `json:"id" says:"ID of the claim"`
 	Scenario  string       `json:"scenario" says:"ID of the report"`
 	Text      string       `json:"text" says:"the claim, in a sentence"`
-	Label     engine.Label `json:"label" says:"the report's evidence: run, read, argued or context; or model for a finding that is in no report"`
+	Label     claim.Label  `json:"label" says:"the report's evidence: run, read, argued or context; or model for a finding that is in no report"`
 	LabelNote string       `json:"labelNote" says:"the rest of the report's label"`
 	Shown     claims.Shown `json:"shown" says:"how the model shows the claim: preset, search or context"`
 	Link      *string      `json:"link" says:"path and query of the page; null when there is none"`

@@ -11,6 +11,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/quote"
 	"interleave/engine/resolve"
 	"interleave/engine/sentences"
 	"interleave/engine/teach/notes"
@@ -155,7 +156,7 @@ func parseChapterLink(p *app.Program, l address.Pasted) (at address.Address, err
 	i, exact := walkthrough.Find(whole.Abouts(), c)
 	if i < 0 {
 		id := c.Scenario.ID
-		return at, fmt.Errorf("the walkthrough of %s has no chapter %s: viz list %s prints them", id, engine.Quote(c.Name), id)
+		return at, fmt.Errorf("the walkthrough of %s has no chapter %s: viz list %s prints them", id, quote.Input(c.Name), id)
 	}
 	first := whole.Chapters[i].First()
 	isStale := c.Digest != "" && c.Answer == "" && !c.HasStep && c.Digest != first.Trace().View(first.At.Step).Digest()

@@ -9,6 +9,7 @@ import (
 	"interleave/cmd/viz/cli/internal/app"
 	"interleave/engine"
 	"interleave/engine/compare"
+	"interleave/engine/quote"
 )
 
 // splitChoices splits the value of --set or --setup at commas and spaces. It keeps a single KEY=TITLE
@@ -128,7 +129,7 @@ func withSuggestions(err error, s *engine.Scenario, kind, input string, known []
 	if len(app.SimilarNames(input, known)) == 0 {
 		return err
 	}
-	return fmt.Errorf("%s has no %s %s: %s", s.ID, kind, engine.Quote(input), app.DidYouMean(input, known, ""))
+	return fmt.Errorf("%s has no %s %s: %s", s.ID, kind, quote.Input(input), app.DidYouMean(input, known, ""))
 }
 
 // unknownEventError returns the error for an event that s lacks, with a suggestion. Event codes are

@@ -18,6 +18,7 @@ import (
 	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
 	"interleave/engine/export"
+	"interleave/engine/quote"
 )
 
 const exportExample = `  viz export hdds-17458 -p report --format markdown
@@ -42,7 +43,7 @@ func Export(p *app.Program) *cobra.Command {
 				format = "json"
 			}
 			if !slices.Contains(names, format) {
-				return fmt.Errorf("there is no format %s: it is one of %s", engine.Quote(format), strings.Join(names, ", "))
+				return fmt.Errorf("there is no format %s: it is one of %s", quote.Input(format), strings.Join(names, ", "))
 			}
 			if p.JSON && format != "json" {
 				return fmt.Errorf("--json does not go with --format %s: leave one of them out", format)

@@ -6,6 +6,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/quote"
 	"interleave/engine/render/timeline"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
@@ -54,7 +55,7 @@ func (t Timeline) Notices(r *steprun.Run) []page.Notice {
 	}
 	switch key := r.Addr().Look.History; {
 	case menu.shown != key:
-		return []page.Notice{{Text: fmt.Sprintf("This run has no value %s, so the timeline shows its events.", engine.Quote(key))}}
+		return []page.Notice{{Text: fmt.Sprintf("This run has no value %s, so the timeline shows its events.", quote.Input(key))}}
 	case menu.omitted > 0:
 		return []page.Notice{{Text: fmt.Sprintf("The timeline omits %d of its lanes. The tint and the changes cover all of them.", menu.omitted)}}
 	}

@@ -1,13 +1,16 @@
-package engine
+package claim
 
 import (
 	"fmt"
 	"slices"
 	"strings"
 	"unicode"
+
+	"interleave/engine/quote"
+	"interleave/engine/story"
 )
 
-// ParseClaims reads the claims of a report from a text in the language of the
+// Parse reads the claims of a report from a text in the language of the
 // stories:
 //
 //	# Mechanism
@@ -31,8 +34,8 @@ import (
 // The ID of a claim is followed by its label, and by an optional note in parentheses. A context
 // claim has neither question nor answer. No line of a paragraph may begin with one of the words
 // "#", "##", ">", "?" or "!". An error names the file and the line.
-func ParseClaims(name, text string) ([]Claim, error) {
-	p := claimParser{name: name, seen: map[string]bool{}}
+func Parse(name, text string) ([]Claim, error) {
+	p := parser{name: name, seen: map[string]bool{}}
 	for i, line := range strings.Split(text, "\n") {
 		p.line = i + 1
 		if err := p.parseLine(strings.TrimSpace(line)); err != nil {
@@ -45,8 +48,8 @@ func ParseClaims(name, text string) ([]Claim, error) {
 	return p.claims, nil
 }
 
-// A claimParser holds the state of [ParseClaims].
-type claimParser struct {
+// A parser holds the state of [Parse].
+type parser struct {
 	name       string
 	line       int
 	claims     []Claim
@@ -62,11 +65,11 @@ type claimParser struct {
 // claimLines holds the commands of a claim and its expected answer.
 type claimLines struct{ run, ask, expected, control []string }
 
-func (p *claimParser) errorAt(line int, format string, args ...any) error {
+func (p *parser) errorAt(line int, format string, args ...any) error {
 	return fmt.Errorf("%s:%d: %s", p.name, line, fmt.Sprintf(format, args...))
 }
 
-func (p *claimParser) parseLine(line string) error {
+func (p *parser) parseLine(line string) error {
 	mark := line
 	rest := ""
 	if i := strings.IndexFunc(line, unicode.IsSpace); i >= 0 {
@@ -95,7 +98,7 @@ func (p *claimParser) parseLine(line string) error {
 }
 
 // parseHeading ends the current claim and starts a new section.
-func (p *claimParser) parseHeading(heading string) error {
+func (p *parser) parseHeading(heading string) error {
 	if err := p.endClaim(); err != nil {
 		return err
 	}
@@ -108,7 +111,7 @@ func (p *claimParser) parseHeading(heading string) error {
 
 // parseCommand adds the given commands to the current claim: to its run if mark is ">", to its
 // questions if it is "?", and to its control run if it is "!". Another order of marks is an error.
-func (p *claimParser) parseCommand(mark, rest string) error {
+func (p *parser) parseCommand(mark, rest string) error {
 	if err := p.endParagraph(); err != nil {
 		return err
 	}
@@ -134,21 +137,21 @@ func (p *claimParser) parseCommand(mark, rest string) error {
 
 // checkCommands returns an error if the line has a command that is neither a story command nor
 // "search".
-func (p *claimParser) checkCommands(line string) error {
+func (p *parser) checkCommands(line string) error {
 	for call := range strings.SplitSeq(line, ";") {
 		name, _, _ := strings.Cut(strings.TrimSpace(call), " ")
-		switch _, known := storyCommands[name]; {
+		switch {
 		case name == "":
-			return p.errorAt(p.line, "a command is missing: %s, search", describeStoryCommands())
-		case !known && name != "search":
-			return p.errorAt(p.line, "there is no command %s: %s, search", Quote(name), describeStoryCommands())
+			return p.errorAt(p.line, "a command is missing: %s, search", story.DescribeCommands())
+		case !story.IsCommand(name) && name != "search":
+			return p.errorAt(p.line, "there is no command %s: %s, search", quote.Input(name), story.DescribeCommands())
 		}
 	}
 	return nil
 }
 
 // beginClaim starts a claim from its first line, such as "17458-10 run (on r2)".
-func (p *claimParser) beginClaim(line string) error {
+func (p *parser) beginClaim(line string) error {
 	if err := p.endClaim(); err != nil {
 		return err
 	}
@@ -156,13 +159,13 @@ func (p *claimParser) beginClaim(line string) error {
 	label, note, noted := strings.Cut(label, " (")
 	switch {
 	case p.seen[id]:
-		return p.errorAt(p.line, "there is a claim %s already", Quote(id))
+		return p.errorAt(p.line, "there is a claim %s already", quote.Input(id))
 	case noted && !strings.HasSuffix(note, ")"):
 		return p.errorAt(p.line, "the note on the label ends with a parenthesis")
 	case noted && note == ")":
 		return p.errorAt(p.line, "the note on the label is empty")
-	case !slices.Contains(Labels(), Label(label)):
-		return p.errorAt(p.line, "there is no label %s: run, read, argued, model or context", Quote(label))
+	case !slices.Contains(labels, Label(label)):
+		return p.errorAt(p.line, "there is no label %s: run, read, argued, model or context", quote.Input(label))
 	}
 	p.seen[id] = true
 	p.claims = append(p.claims, Claim{ID: id, Heading: p.heading, Label: Label(label), Note: strings.TrimSuffix(note, ")")})
@@ -175,7 +178,7 @@ func (p *claimParser) beginClaim(line string) error {
 
 // endParagraph stores the paragraph just read in the current claim: as Why if it begins with
 // "why: ", and otherwise the first as Text and the second as How. One too many is an error.
-func (p *claimParser) endParagraph() error {
+func (p *parser) endParagraph() error {
 	if len(p.text) == 0 {
 		return nil
 	}
@@ -201,7 +204,7 @@ func (p *claimParser) endParagraph() error {
 }
 
 // endClaim finishes the current claim, and returns an error if a part is missing.
-func (p *claimParser) endClaim() error {
+func (p *parser) endClaim() error {
 	if !p.inClaim {
 		return nil
 	}
@@ -230,8 +233,8 @@ func (p *claimParser) endClaim() error {
 	return nil
 }
 
-// PrintClaims formats claims as text that [ParseClaims] accepts.
-func PrintClaims(claims []Claim) string {
+// Format formats claims as text that [Parse] accepts.
+func Format(claims []Claim) string {
 	var b strings.Builder
 	heading := ""
 	for i, c := range claims {

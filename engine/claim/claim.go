@@ -1,9 +1,5 @@
-package engine
-
-import (
-	"fmt"
-	"strings"
-)
+// Package claim reads and writes the claims of a report. Package [interleave/engine/report/claims] tests them.
+package claim
 
 // Label is the kind of evidence that a report gives for a claim. What the model shows never changes
 // it.
@@ -45,35 +41,8 @@ type Claim struct {
 	Control string
 }
 
-// Labels returns the kinds of evidence that a claim can have, from the strongest, [LabelRun], down.
-func Labels() []Label { return []Label{LabelRun, LabelRead, LabelArgued, LabelModel, LabelContext} }
+// labels has the kinds of evidence that a claim can have, from the strongest, [LabelRun], down.
+var labels = []Label{LabelRun, LabelRead, LabelArgued, LabelModel, LabelContext}
 
 // Context reports whether the claim is background that the model does not check.
 func (c Claim) Context() bool { return c.Label == LabelContext }
-
-// moveCommands is the set of story commands that change the run. The others only inspect it.
-var moveCommands = map[string]bool{"setup": true, "preset": true, "run": true, "under": true}
-
-// Look runs the story commands in text, such as "preset report at 15; show om1/answer/4", from the
-// start of the default setup. It returns where the run then stands, with the output of only those
-// commands that inspect a state. [Scenario.Play] lists the commands.
-func (s *Scenario) Look(text string) (StoryPosition, error) {
-	var r storyRunner
-	r.startRun(s, s.Default(), nil)
-	var seen []string
-	for call := range strings.SplitSeq(text, ";") {
-		name, args, _ := strings.Cut(strings.TrimSpace(call), " ")
-		command, known := storyCommands[name]
-		if !known {
-			return StoryPosition{}, fmt.Errorf("there is no command %s: %s", Quote(name), describeStoryCommands())
-		}
-		lines, err := command(&r, strings.Fields(args))
-		if err != nil {
-			return StoryPosition{}, fmt.Errorf("%s: %w", strings.TrimSpace(call), err)
-		}
-		if !moveCommands[name] {
-			seen = append(seen, lines...)
-		}
-	}
-	return r.currentScene(seen), nil
-}

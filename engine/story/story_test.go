@@ -1,4 +1,4 @@
-package engine_test
+package story_test
 
 import (
 	"strings"
@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/engine"
+	"interleave/engine/story"
 )
 
 const told = `# A title
@@ -36,11 +36,11 @@ More.
 `
 
 func TestStoryIsReadAndPrinted(t *testing.T) {
-	story, err := engine.ParseStory("tale", told)
+	parsed, err := story.Parse("tale", told)
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := engine.Story{Name: "tale", Title: "A title", Blocks: []engine.Block{
+	want := story.Story{Name: "tale", Title: "A title", Blocks: []story.Block{
 		{
 			Text: "Narration with *marks*,\nover two lines.\n\nAnother paragraph.", Command: "preset", Args: "up to 2", Line: 8,
 			Want: "1 u1 one goes up\n   ✕ low: it stands at 1\n2 u1 one goes up",
@@ -49,10 +49,10 @@ func TestStoryIsReadAndPrinted(t *testing.T) {
 		{Command: "next", Line: 18},
 		{Text: "More.", Ask: "And two?", Command: "verdict", Line: 24},
 	}}
-	if diff := cmp.Diff(want, story); diff != "" {
-		t.Errorf("ParseStory (- want, + got):\n%s", diff)
+	if diff := cmp.Diff(want, parsed); diff != "" {
+		t.Errorf("Parse (- want, + got):\n%s", diff)
 	}
-	if diff := cmp.Diff(told, story.Format()); diff != "" {
+	if diff := cmp.Diff(told, parsed.Format()); diff != "" {
 		t.Errorf("Format (- want, + got):\n%s", diff)
 	}
 }
@@ -67,12 +67,12 @@ func TestStoryToleratesAnotherSpelling(t *testing.T) {
 		"wider command":   strings.Replace(told, "> preset up to 2", ">   preset  up\tto 2", 1),
 		"no space":        strings.Replace(told, "> preset", ">preset", 1),
 	} {
-		story, err := engine.ParseStory("tale", text)
+		parsed, err := story.Parse("tale", text)
 		if err != nil {
-			t.Errorf("%s: ParseStory failed: %v", name, err)
+			t.Errorf("%s: Parse failed: %v", name, err)
 			continue
 		}
-		if diff := cmp.Diff(told, story.Format()); diff != "" {
+		if diff := cmp.Diff(told, parsed.Format()); diff != "" {
 			t.Errorf("%s (- want, + got):\n%s", name, diff)
 		}
 	}
@@ -93,9 +93,9 @@ func TestStoryErrorsNameLineAndFault(t *testing.T) {
 		{"# A title\n\n>\n", `tale.txt:3: a command is missing: the commands are blocked, can, differ, log, next, preset, run, setup, show, under, verdict`},
 		{"# A title\n\n> jump 3\n", `tale.txt:3: there is no command "jump": the commands are blocked, can, differ, log, next, preset, run, setup, show, under, verdict`},
 	} {
-		story, err := engine.ParseStory("tale", c.text)
+		parsed, err := story.Parse("tale", c.text)
 		if err == nil || err.Error() != c.want {
-			t.Errorf("%q gives the error %v, want %s (read %+v)", c.text, err, c.want, story)
+			t.Errorf("%q gives the error %v, want %s (read %+v)", c.text, err, c.want, parsed)
 		}
 	}
 }
@@ -106,22 +106,22 @@ func FuzzStory(f *testing.F) {
 	f.Add(strings.ReplaceAll(told, "\n", "\r\n"))
 	f.Add("# a\n\n?  b \n>next\n c\n\n\n\r\n\n d\n>show x\n")
 	f.Fuzz(func(t *testing.T, text string) {
-		story, err := engine.ParseStory("tale", text)
+		parsed, err := story.Parse("tale", text)
 		if err != nil {
 			return
 		}
-		printed := story.Format()
-		again, err := engine.ParseStory("tale", printed)
+		printed := parsed.Format()
+		again, err := story.Parse("tale", printed)
 		if err != nil {
 			t.Fatalf("%q prints as %q, which is not a story: %v", text, printed, err)
 		}
 		if again.Format() != printed {
 			t.Fatalf("%q prints as %q and then as %q, want the same text twice", text, printed, again.Format())
 		}
-		for i := range story.Blocks {
-			story.Blocks[i].Line = again.Blocks[i].Line
+		for i := range parsed.Blocks {
+			parsed.Blocks[i].Line = again.Blocks[i].Line
 		}
-		if diff := cmp.Diff(story, again); diff != "" {
+		if diff := cmp.Diff(parsed, again); diff != "" {
 			t.Fatalf("%q is another story when it is printed (- before, + after):\n%s", text, diff)
 		}
 	})

@@ -1,4 +1,4 @@
-package engine_test
+package claim_test
 
 import (
 	"strings"
@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/engine"
+	"interleave/engine/claim"
 )
 
 const claimText = `# Mechanism
@@ -38,14 +38,14 @@ Why not.
 `
 
 func TestParseClaims(t *testing.T) {
-	want := []engine.Claim{{
-		ID: "1-01", Label: engine.LabelRun, Note: "on r2 (again)", Heading: "Mechanism",
+	want := []claim.Claim{{
+		ID: "1-01", Label: claim.LabelRun, Note: "on r2 (again)", Heading: "Mechanism",
 		Text: "What is claimed, in a sentence that is so long that it does not stand on a single line of a hundred characters.",
 		How:  "How it is shown.", Why: "by construction.",
 		Run: "setup shipped; run a1", Ask: "show om1/answer/1; can a2",
 		Expected: "om1/answer/1 = OK; a2 can happen: om2 applies entry 1", Control: "setup patched",
 	}, {
-		ID: "1-02", Label: engine.LabelContext, Heading: "Context",
+		ID: "1-02", Label: claim.LabelContext, Heading: "Context",
 		Text: "What no model can show.", How: "Why not.", Run: "preset report",
 	}}
 	const how, why = "How it is shown.\n", "why: by construction.\n"
@@ -56,7 +56,7 @@ func TestParseClaims(t *testing.T) {
 		"without an end":  strings.TrimSpace(claimText),
 		"why comes first": strings.Replace(claimText, how+"\n"+why, why+"\n"+how, 1),
 	} {
-		got, err := engine.ParseClaims("claims.txt", text)
+		got, err := claim.Parse("claims.txt", text)
 		if err != nil {
 			t.Errorf("%s: ParseClaims failed: %v", name, err)
 			continue
@@ -65,7 +65,7 @@ func TestParseClaims(t *testing.T) {
 			t.Errorf("%s: ParseClaims mismatch (-want +got):\n%s", name, diff)
 		}
 	}
-	if diff := cmp.Diff(claimText, engine.PrintClaims(want)); diff != "" {
+	if diff := cmp.Diff(claimText, claim.Format(want)); diff != "" {
 		t.Errorf("printed (- want, + got)\n%s", diff)
 	}
 }
@@ -96,19 +96,9 @@ func TestParseClaimsErrors(t *testing.T) {
 		if text == claimText {
 			t.Fatalf("%q is not in the text", c.old)
 		}
-		if _, err := engine.ParseClaims("claims.txt", text); err == nil || err.Error() != c.want {
+		if _, err := claim.Parse("claims.txt", text); err == nil || err.Error() != c.want {
 			t.Errorf("%q for %q: %v\nwant %s", c.new, c.old, err, c.want)
 		}
-	}
-}
-
-// Ready rejects a scenario whose claims cannot be parsed.
-func TestReadyReadsClaims(t *testing.T) {
-	s := *lifts()
-	s.ClaimsText = "## 1"
-	const want = `claims of lifts: claims.txt:1: there is no label "": run, read, argued, model or context`
-	if _, err := s.Ready(); err == nil || err.Error() != want {
-		t.Errorf("Ready with a claim that has no label: the error is %v, want %s", err, want)
 	}
 }
 
@@ -124,17 +114,17 @@ func FuzzClaims(f *testing.F) {
 	}
 	f.Add("## 1 context\nwhy:\tso.\n\nSo.")
 	f.Fuzz(func(t *testing.T, text string) {
-		claims, err := engine.ParseClaims("claims.txt", text)
+		claims, err := claim.Parse("claims.txt", text)
 		if err != nil {
 			return
 		}
-		printed := engine.PrintClaims(claims)
-		again, err := engine.ParseClaims("claims.txt", printed)
+		printed := claim.Format(claims)
+		again, err := claim.Parse("claims.txt", printed)
 		if err != nil {
 			t.Fatalf("%q prints as %q, which cannot be read: %v", text, printed, err)
 		}
-		if engine.PrintClaims(again) != printed {
-			t.Fatalf("%q prints as %q and then as %q, want the same text twice", text, printed, engine.PrintClaims(again))
+		if claim.Format(again) != printed {
+			t.Fatalf("%q prints as %q and then as %q, want the same text twice", text, printed, claim.Format(again))
 		}
 	})
 }

@@ -1,10 +1,13 @@
-package engine
+// Package story reads and writes the text of stories.
+package story
 
 import (
 	"fmt"
 	"io/fs"
 	"slices"
 	"strings"
+
+	"interleave/engine/quote"
 )
 
 // Story is a text file of narration, commands and their expected output. It serves as a scenario's
@@ -22,7 +25,7 @@ import (
 //	a line that the command prints
 //	another one
 //
-// [Scenario.Play] lists the commands.
+// [interleave/engine.Scenario.Play] lists the commands.
 type Story struct {
 	Name   string // of the file, without .txt
 	Title  string
@@ -41,37 +44,36 @@ type Block struct {
 	Want    string   // the expected output, which has no empty lines
 }
 
-// Tell parses the files in s.Stories and returns the stories, sorted by file name, or nil if there
-// are none. It does not run them.
-func (s *Scenario) Tell() ([]Story, error) {
-	if s.Stories == nil {
+// ReadAll parses the text files of a folder, which may be nil, and returns the stories sorted by file name.
+func ReadAll(folder fs.FS) ([]Story, error) {
+	if folder == nil {
 		return nil, nil
 	}
-	files, err := fs.Glob(s.Stories, "*.txt")
+	files, err := fs.Glob(folder, "*.txt")
 	if err != nil {
-		return nil, fmt.Errorf("stories of %s: %w", s.ID, err)
+		return nil, err
 	}
 	slices.Sort(files)
 	var stories []Story
 	for _, file := range files {
-		text, err := fs.ReadFile(s.Stories, file)
+		text, err := fs.ReadFile(folder, file)
 		if err != nil {
-			return nil, fmt.Errorf("stories of %s: %w", s.ID, err)
+			return nil, err
 		}
-		story, err := ParseStory(strings.TrimSuffix(file, ".txt"), string(text))
+		story, err := Parse(strings.TrimSuffix(file, ".txt"), string(text))
 		if err != nil {
-			return nil, fmt.Errorf("stories of %s: %w", s.ID, err)
+			return nil, err
 		}
 		stories = append(stories, story)
 	}
 	return stories, nil
 }
 
-// ParseStory parses text in the format that [Story] describes. name is the file's name without
+// Parse parses text in the format that [Story] describes. name is the file's name without
 // ".txt", and an error gives it with the line. White space at the end of a line is ignored, as is a
 // CR.
-func ParseStory(name, text string) (Story, error) {
-	p := storyParser{story: Story{Name: name}}
+func Parse(name, text string) (Story, error) {
+	p := parser{story: Story{Name: name}}
 	for i, line := range strings.Split(text, "\n") {
 		p.line = i + 1
 		if err := p.parseLine(strings.TrimRight(line, " \t\r")); err != nil {
@@ -81,8 +83,8 @@ func ParseStory(name, text string) (Story, error) {
 	return p.story, p.checkComplete()
 }
 
-// A storyParser holds the state of [ParseStory].
-type storyParser struct {
+// A parser holds the state of [Parse].
+type parser struct {
 	story    Story
 	line     int
 	block    Block    // the block being read, which the next command ends
@@ -90,11 +92,11 @@ type storyParser struct {
 	inOutput bool     // the parser is reading the expected output of the last command
 }
 
-func (p *storyParser) errorf(format string, args ...any) error {
+func (p *parser) errorf(format string, args ...any) error {
 	return fmt.Errorf("%s.txt:%d: %s", p.story.Name, p.line, fmt.Sprintf(format, args...))
 }
 
-func (p *storyParser) parseLine(line string) error {
+func (p *parser) parseLine(line string) error {
 	offer, offers := strings.CutPrefix(line, "- ")
 	switch ask, asks := strings.CutPrefix(line, "? "); {
 	case p.story.Title == "":
@@ -120,7 +122,7 @@ func (p *storyParser) parseLine(line string) error {
 	return nil
 }
 
-func (p *storyParser) parseTitle(line string) error {
+func (p *parser) parseTitle(line string) error {
 	title, ok := strings.CutPrefix(line, "# ")
 	if line != "" && !ok {
 		return p.errorf(`a story begins with "# " and its title`)
@@ -130,20 +132,20 @@ func (p *storyParser) parseTitle(line string) error {
 }
 
 // addNarration appends a line of narration. Consecutive empty lines count as one.
-func (p *storyParser) addNarration(line string) {
+func (p *parser) addNarration(line string) {
 	if line == "" && (len(p.text) == 0 || p.text[len(p.text)-1] == "") {
 		return
 	}
 	p.text = append(p.text, line)
 }
 
-func (p *storyParser) parseCommand(line string) error {
+func (p *parser) parseCommand(line string) error {
 	words := strings.Fields(line)
 	if len(words) == 0 {
-		return p.errorf("a command is missing: %s", describeStoryCommands())
+		return p.errorf("a command is missing: %s", DescribeCommands())
 	}
-	if _, known := storyCommands[words[0]]; !known {
-		return p.errorf("there is no command %s: %s", Quote(words[0]), describeStoryCommands())
+	if !IsCommand(words[0]) {
+		return p.errorf("there is no command %s: %s", quote.Input(words[0]), DescribeCommands())
 	}
 	p.block.Text = strings.TrimSuffix(strings.Join(p.text, "\n"), "\n")
 	p.block.Command = words[0]
@@ -157,7 +159,7 @@ func (p *storyParser) parseCommand(line string) error {
 }
 
 // checkComplete returns an error if the story lacks a title or a command, or ends in narration.
-func (p *storyParser) checkComplete() error {
+func (p *parser) checkComplete() error {
 	switch {
 	case p.story.Title == "":
 		return p.errorf(`a story begins with "# " and its title`)
@@ -169,7 +171,7 @@ func (p *storyParser) checkComplete() error {
 	return nil
 }
 
-// Format returns the canonical text of the story, which [ParseStory] parses to an equal story.
+// Format returns the canonical text of the story, which [Parse] parses to an equal story.
 func (s Story) Format() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s\n", s.Title)

@@ -14,6 +14,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"interleave/engine"
+	"interleave/engine/statespace"
 	"interleave/scenarios"
 	"interleave/web"
 )
@@ -149,7 +150,7 @@ type slowMachine struct {
 	gate chan struct{}
 }
 
-func (m slowMachine) Space(s engine.State, l engine.Limits) engine.Space {
+func (m slowMachine) Space(s engine.State, l statespace.Limits) statespace.Space {
 	<-m.gate
 	return m.Machine.Space(s, l)
 }

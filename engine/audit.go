@@ -6,6 +6,8 @@ import (
 	"reflect"
 	"slices"
 	"sync/atomic"
+
+	"interleave/engine/statespace"
 )
 
 // Audit expands a sample of a space's states again, and compares the results with those of the
@@ -13,7 +15,7 @@ import (
 // counter in a package variable. The verdicts of such a search cannot be trusted.
 //
 // No worker of the space may be running.
-func Audit(space Space) *Panic {
+func Audit(space statespace.Space) *Panic {
 	if s, ok := space.(interface{ audit() *Panic }); ok {
 		return s.audit()
 	}
@@ -282,7 +284,7 @@ func (s *space[S]) eventCodesTo(n int) (codes []string) {
 // failed audit in the auditCache, and a model that panics here will panic there too.
 func auditDraft(m Machine) {
 	const maxStates = 2000
-	c, ok := m.(interface{ searchFirstStates(int) Space })
+	c, ok := m.(interface{ searchFirstStates(int) statespace.Space })
 	if ok {
 		_ = Contain(func() {
 			space := c.searchFirstStates(maxStates)
@@ -293,8 +295,8 @@ func auditDraft(m Machine) {
 }
 
 // searchFirstStates returns a space with the first n states of a breadth-first search, or fewer.
-func (c *compiled[S]) searchFirstStates(n int) Space {
-	space := c.Space(c.Start(), Limits{States: n})
+func (c *compiled[S]) searchFirstStates(n int) statespace.Space {
+	space := c.Space(c.Start(), statespace.Limits{States: n})
 	w := space.Worker()
 	for fits := true; fits && space.Expanded() < space.Len(); {
 		w.Expand(space.Expanded(), min(space.Len(), space.Expanded()+batchSize))

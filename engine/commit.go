@@ -1,10 +1,13 @@
 package engine
 
-import "interleave/engine/internal/stateset"
+import (
+	"interleave/engine/internal/stateset"
+	"interleave/engine/statespace"
+)
 
 // Commit adds the states that the last Expand has buffered, and ends the worker's turn. It returns
-// the totals of the expanded states, and false if the space is full. See [Worker].
-func (w *worker[S]) Commit() (Totals, bool) {
+// the totals of the expanded states, and false if the space is full. See [statespace.Worker].
+func (w *worker[S]) Commit() (statespace.Totals, bool) {
 	s := w.space
 	w.refreshSnapshot()
 	if s.limits.Edges {
@@ -96,7 +99,7 @@ func (s *space[S]) addState(state *S, hash uint64, parent uint32, at int) (n int
 func (s *space[S]) hasRoomForState() bool {
 	n := s.found.Len()
 	if n == maxSpaceStates || s.limits.States > 0 && n >= s.limits.States {
-		s.full = FullOfStates
+		s.full = statespace.FullOfStates
 		return false
 	}
 	if s.limits.Bytes == 0 {
@@ -107,7 +110,7 @@ func (s *space[S]) hasRoomForState() bool {
 
 func (s *space[S]) hasRoomForEdges(count int) bool {
 	if s.edges.Len()+count > maxEdgeSlots {
-		s.full = FullOfMemory
+		s.full = statespace.FullOfMemory
 		return false
 	}
 	return s.hasRoomForBytes(s.edges.BytesToAdd(count) + s.edgeStarts.BytesToAdd(1))
@@ -117,7 +120,7 @@ func (s *space[S]) hasRoomForEdges(count int) bool {
 // number of bytes.
 func (s *space[S]) hasRoomForBytes(more int64) bool {
 	if more > 0 && s.limits.Bytes > 0 && s.Bytes()+more > s.limits.Bytes {
-		s.full = FullOfMemory
+		s.full = statespace.FullOfMemory
 		return false
 	}
 	return true

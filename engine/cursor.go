@@ -1,5 +1,7 @@
 package engine
 
+import "interleave/engine/statespace"
+
 // Cursor is one state of a machine, which events change in place. It calls guards, effects and
 // properties as a search does: without building text, and without allocation. It is not safe for
 // concurrent use.
@@ -27,7 +29,7 @@ type Cursor interface {
 
 // NewCursor returns a cursor at the start of a machine that comes from [Compile], or wraps one.
 func NewCursor(m Machine) Cursor {
-	s := m.Space(m.Start(), Limits{})
+	s := m.Space(m.Start(), statespace.Limits{})
 	defer s.Free()
 	return s.(interface{ cursor() Cursor }).cursor()
 }

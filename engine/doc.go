@@ -21,8 +21,8 @@
 //   - More properties and parameters: [AlwaysEventually], [Reachable] and [Pairs].
 //   - The commands of stories: [Scenario.Play].
 //
-// The other names serve the search, the pages and the commands. [Space] stores the states of a search, which package
-// [interleave/engine/explore] runs. Package [interleave/engine/analysis] judges a run.
+// The other names serve the search, the pages and the commands. Package [interleave/engine/explore] runs a search,
+// and package [interleave/engine/analysis] judges a run.
 //
 // To read the source, begin with scenario.go, setup.go, machine.go and trace.go. The package is pure: no clock,
 // randomness, goroutine, input, output or map order affects a result.

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"interleave/engine/scene"
+	"interleave/engine/statespace"
 )
 
 // State is one state of a machine. Its dynamic type is comparable and holds no
@@ -53,7 +54,7 @@ type Machine interface {
 	// View returns the values of a state as named cells.
 	View(State, Tallies) View
 	// Space returns a new store for the states of a search from start.
-	Space(start State, limits Limits) Space
+	Space(start State, limits statespace.Limits) statespace.Space
 }
 
 // Model is a transition system over states of type S, as data. S must hold no

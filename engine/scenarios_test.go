@@ -11,6 +11,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/statespace"
 	"interleave/scenarios"
 )
 
@@ -56,7 +57,7 @@ func TestFails(t *testing.T) {
 	}
 	for _, m := range machines {
 		for _, edges := range []bool{false, true} {
-			space := m.Space(m.Start(), engine.Limits{States: 100, Edges: edges})
+			space := m.Space(m.Start(), statespace.Limits{States: 100, Edges: edges})
 			expandAll(space)
 			for n := range space.Len() {
 				for i, v := range m.Check(space.State(n)) {
@@ -96,9 +97,9 @@ func benchmark(b *testing.B, s *engine.Scenario) {
 	}
 	m := u.Machine()
 	r := explore.Search(context.Background(), m, explore.Options{Threads: 1})
-	space := m.Space(m.Start(), engine.Limits{})
+	space := m.Space(m.Start(), statespace.Limits{})
 	expandAll(space)
-	edges := m.Space(m.Start(), engine.Limits{Edges: true})
+	edges := m.Space(m.Start(), statespace.Limits{Edges: true})
 	expandAll(edges)
 	for _, way := range []struct {
 		name   string
@@ -107,7 +108,7 @@ func benchmark(b *testing.B, s *engine.Scenario) {
 		{"rules", func() (int, int) { return space.Len(), engine.RulesAlone(space) }},
 		{"least", func() (int, int) { return space.Len(), engine.Least(space, edges) }},
 		{"states", func() (int, int) {
-			space := m.Space(m.Start(), engine.Limits{})
+			space := m.Space(m.Start(), statespace.Limits{})
 			defer space.Free()
 			transitions := expandAll(space)
 			return space.Len(), transitions
@@ -130,7 +131,7 @@ func benchmark(b *testing.B, s *engine.Scenario) {
 }
 
 // expandAll finds all states of a space, and gives the number of transitions.
-func expandAll(s engine.Space) (transitions int) {
+func expandAll(s statespace.Space) (transitions int) {
 	w := s.Worker()
 	for first := 0; first < s.Len(); {
 		end := min(first+256, s.Len())

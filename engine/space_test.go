@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/engine/internal/stateset"
+	"interleave/engine/statespace"
 )
 
 // counter is a model that counts two numbers up.
@@ -33,13 +34,13 @@ func counter(most uint8) Machine {
 // commit in order.
 func TestSpace(t *testing.T) {
 	m := counter(3)
-	s := m.Space(m.Start(), Limits{Edges: true})
+	s := m.Space(m.Start(), statespace.Limits{Edges: true})
 	a := s.Worker()
 	b := s.Worker()
 	for _, level := range [][3]int{{0, 1, 1}, {1, 2, 3}, {3, 4, 6}, {6, 8, 10}, {10, 12, 13}, {13, 14, 15}, {15, 16, 16}} {
 		b.Expand(level[1], level[2])
 		a.Expand(level[0], level[1])
-		for _, w := range []Worker{a, b} {
+		for _, w := range []statespace.Worker{a, b} {
 			if _, fits := w.Commit(); !fits {
 				t.Fatal("there is no limit, and it is full")
 			}
@@ -73,13 +74,13 @@ func TestSpace(t *testing.T) {
 func TestSpaceIsFull(t *testing.T) {
 	m := counter(200)
 	for limit := 1; limit < 600; limit += 1 + limit/16 {
-		s := m.Space(m.Start(), Limits{States: limit})
+		s := m.Space(m.Start(), statespace.Limits{States: limit})
 		w := s.Worker()
 		transitions := 0
 		first := 0
 		fits := true
 		for fits {
-			var totals Totals
+			var totals statespace.Totals
 			end := s.Len()
 			w.Expand(first, end)
 			first = end
@@ -89,8 +90,8 @@ func TestSpaceIsFull(t *testing.T) {
 		if s.Len() != limit {
 			t.Fatalf("limit %d: the space has %d states, want %d", limit, s.Len(), limit)
 		}
-		if s.Full() != FullOfStates {
-			t.Fatalf("limit %d: Full() = %q, want %q", limit, s.Full(), FullOfStates)
+		if s.Full() != statespace.FullOfStates {
+			t.Fatalf("limit %d: Full() = %q, want %q", limit, s.Full(), statespace.FullOfStates)
 		}
 		if want := 2 * s.Expanded(); transitions != want {
 			t.Fatalf("limit %d: %d transitions were counted, want %d, two for each expanded state", limit, transitions, want)
@@ -102,7 +103,7 @@ func TestSpaceIsFull(t *testing.T) {
 func TestSpaceKeepsItsMemory(t *testing.T) {
 	m := counter(255)
 	for _, limit := range []int64{100_000, 300_000, 600_000} {
-		s := m.Space(m.Start(), Limits{Bytes: limit, Edges: true})
+		s := m.Space(m.Start(), statespace.Limits{Bytes: limit, Edges: true})
 		w := s.Worker()
 		fits := true
 		for first := 0; fits && first < s.Len(); {
@@ -111,8 +112,8 @@ func TestSpaceKeepsItsMemory(t *testing.T) {
 			first = end
 			_, fits = w.Commit()
 		}
-		if s.Full() != FullOfMemory {
-			t.Errorf("limit of %d bytes: Full() = %q, want %q", limit, s.Full(), FullOfMemory)
+		if s.Full() != statespace.FullOfMemory {
+			t.Errorf("limit of %d bytes: Full() = %q, want %q", limit, s.Full(), statespace.FullOfMemory)
 		}
 		if s.Bytes() > limit {
 			t.Errorf("the space takes %d bytes, want at most its limit of %d", s.Bytes(), limit)
@@ -132,7 +133,7 @@ func TestEdgesFillABlock(t *testing.T) {
 			Unless: func(s *uint16, _ At) Reason { return reasonIf(*s > 0) },
 			Do:     func(*uint16, At, *Recorder) {}},
 	}})
-	s := m.Space(m.Start(), Limits{Edges: true})
+	s := m.Space(m.Start(), statespace.Limits{Edges: true})
 	w := s.Worker()
 	for n := 0; n < s.Len(); n++ {
 		w.Expand(n, n+1)
@@ -169,7 +170,7 @@ func TestManyEvents(t *testing.T) {
 		Unless: func(s *uint8, _ At) Reason { return reasonIf(*s == 3) },
 		Do:     func(s *uint8, _ At, _ *Recorder) { *s++ },
 	}}})
-	s := m.Space(m.Start(), Limits{Edges: true})
+	s := m.Space(m.Start(), statespace.Limits{Edges: true})
 	w := s.Worker()
 	for n := 0; n < s.Len(); n++ {
 		w.Expand(n, n+1)

@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 	"reflect"
 	"slices"
+
+	"interleave/engine/statespace"
 )
 
 // Spread says how many different values a field of the state has in a search.
@@ -15,7 +17,7 @@ type Spread struct {
 
 // Widest returns the field with the most values in a sample of a space's states. If a search
 // explodes, that is usually a counter without a bound. Workers of the space may be running.
-func Widest(space Space) Spread {
+func Widest(space statespace.Space) Spread {
 	if s, ok := space.(interface{ mostVariedField() Spread }); ok {
 		return s.mostVariedField()
 	}
@@ -47,7 +49,7 @@ func (s *space[S]) mostVariedField() (widest Spread) {
 
 // UnusedActions returns the actions of a setup that have not happened in any expanded state of a
 // space. No worker of the space may be running.
-func UnusedActions(space Space) []string {
+func UnusedActions(space statespace.Space) []string {
 	if s, ok := space.(interface{ unusedActions() []string }); ok {
 		return s.unusedActions()
 	}

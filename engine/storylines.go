@@ -34,7 +34,7 @@ func (t Trace) stepLines(n int) []string {
 	}
 	for _, r := range t.Turned(n) {
 		if r.Optional {
-			r.Sign = "✕" // stories treat required and optional properties alike
+			r.sign = "✕" // stories treat required and optional properties alike
 		}
 		lines = append(lines, "   "+r.String())
 	}
@@ -43,13 +43,13 @@ func (t Trace) stepLines(n int) []string {
 
 // Turned describes a property whose result a step has changed.
 type Turned struct {
-	Sign     string // "✕": violated; "○": violated, not required; "✓": holds again or is reached; "·": reached, not required
+	sign     string // "✕": violated; "○": violated, not required; "✓": holds again or is reached; "·": reached, not required
 	Property string
-	Says     string // the text that follows Property, with its separator
+	says     string // the text that follows Property, with its separator
 	Optional bool
 }
 
-func (t Turned) String() string { return t.Sign + " " + t.Property + t.Says }
+func (t Turned) String() string { return t.sign + " " + t.Property + t.says }
 
 // Turned returns the properties whose result step n changes: a property is now violated, or holds again, or is
 // a [Reachable] property that no earlier step has met. For step 0 it returns those that are violated from
@@ -61,24 +61,24 @@ func (t Trace) Turned(n int) []Turned {
 		if n > 0 {
 			was = t.Steps[n-1].Verdicts[i].Outcome
 		}
-		r := Turned{Sign: "✓", Property: v.Property}
+		r := Turned{sign: "✓", Property: v.Property}
 		switch {
 		case v.Outcome == was, v.Outcome == Unknown, n == 0 && v.Outcome != Broken:
 			continue
 		case v.Outcome == Broken:
-			r.Sign = "✕"
-			r.Says = ": " + v.Reason
+			r.sign = "✕"
+			r.says = ": " + v.Reason
 			r.Optional = v.Optional
 			if v.Optional {
-				r.Sign = "○"
+				r.sign = "○"
 			}
 		case v.Outcome == Reached && v.Optional: // a mere landmark, such as the dead end of a graph
-			r.Sign = "·"
-			r.Says = " reached"
+			r.sign = "·"
+			r.says = " reached"
 		case v.Outcome == Reached:
-			r.Says = " reached"
+			r.says = " reached"
 		default:
-			r.Says = " holds again"
+			r.says = " holds again"
 		}
 		all = append(all, r)
 	}

@@ -10,6 +10,7 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/explore/results"
 	"interleave/engine/quote"
+	"interleave/engine/statespace"
 )
 
 // ModelFaults lists what a model lacks before its verdicts mean something, each with a remedy. A
@@ -84,7 +85,7 @@ func emptyReasonFaults(u engine.Setup) []string {
 	const most = 100 // states
 	var faults []string
 	m := u.Machine()
-	space := m.Space(m.Start(), engine.Limits{States: most})
+	space := m.Space(m.Start(), statespace.Limits{States: most})
 	seen := map[string]bool{}
 	say := func(what string, at int, format string, args ...any) {
 		if !seen[what] {
@@ -115,7 +116,7 @@ func emptyReasonFaults(u engine.Setup) []string {
 }
 
 // describePathTo returns the events that lead to state n, such as ", after r1.r2".
-func describePathTo(m engine.Machine, space engine.Space, n int) string {
+func describePathTo(m engine.Machine, space statespace.Space, n int) string {
 	var codes []string
 	for n > 0 {
 		var event int

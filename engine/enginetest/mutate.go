@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/statespace"
 )
 
 // Mutation is a model in which one thing is removed or changed. If no search finds a difference, nothing that
@@ -128,8 +129,8 @@ func withRecoveredPanics[S comparable](model engine.Model[S], panics *bool) engi
 }
 
 // reachableStates returns the states that a search finds, up to MaxStates.
-func (m *Mutable[S]) reachableStates(machine engine.Machine) ([]S, engine.Space) {
-	space := machine.Space(machine.Start(), engine.Limits{States: m.MaxStates, Edges: true})
+func (m *Mutable[S]) reachableStates(machine engine.Machine) ([]S, statespace.Space) {
+	space := machine.Space(machine.Start(), statespace.Limits{States: m.MaxStates, Edges: true})
 	worker := space.Worker()
 	fits := true
 	for first := 0; fits && first < space.Len(); {

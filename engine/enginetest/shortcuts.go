@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/statespace"
 )
 
 // The number and length of the random runs on which a setup's Filter and Parameters are checked.
@@ -50,7 +51,7 @@ func findFilterOrParameterFault(m, twin engine.Machine, random *rand.Rand) strin
 		run := []string{}
 		for range shortcutSteps {
 			events, next := successors(m, state)
-			if searched := m.Space(state, engine.Limits{}).Enabled(0, nil); !slices.Equal(searched, events) {
+			if searched := m.Space(state, statespace.Limits{}).Enabled(0, nil); !slices.Equal(searched, events) {
 				i := slices.IndexFunc(events, func(e int) bool { return !slices.Contains(searched, e) })
 				return fmt.Sprintf("after %v the filter rejects %s, which its guard allows: let it need fewer facts", run, m.Events()[events[max(i, 0)]].Code)
 			}

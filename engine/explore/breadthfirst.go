@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/engine"
+	"interleave/engine/statespace"
 )
 
 // chunkSize is how many states a worker takes at a time. It does not affect how states are
@@ -17,16 +18,16 @@ const chunkSize = 256
 // breadthFirst holds the progress of a breadth-first search. A level is the set of states at one
 // distance from the first.
 type breadthFirst struct {
-	space        engine.Space
+	space        statespace.Space
 	threads      int
-	workers      []engine.Worker
-	total        engine.Totals
+	workers      []statespace.Worker
+	total        statespace.Totals
 	previousSize int // the number of states in the previous level
 	levelSize    int // the number of states in the current level
 	levelEnd     int // the first state after the current level
 	depth        int // the depth of the last level that has states
 
-	expandedCounts []engine.Count // total.Properties for the expanded states alone, once a limit has stopped the search
+	expandedCounts []statespace.Count // total.Properties for the expanded states alone, once a limit has stopped the search
 
 	progress func(Progress)
 	names    []engine.PropertyStatus // the properties that a progress report may name as violated
@@ -38,10 +39,10 @@ type breadthFirst struct {
 	widest   engine.Spread // the field with the most values
 }
 
-func newBreadthFirst(space engine.Space, threads, properties int, progress func(Progress)) breadthFirst {
+func newBreadthFirst(space statespace.Space, threads, properties int, progress func(Progress)) breadthFirst {
 	b := breadthFirst{space: space, threads: threads, progress: progress, began: time.Now()}
 	b.reported = b.began
-	b.total.Properties = make([]engine.Count, properties)
+	b.total.Properties = make([]statespace.Count, properties)
 	for i := range b.total.Properties {
 		b.total.Properties[i].First = -1
 	}
@@ -73,7 +74,7 @@ func (b *breadthFirst) expandLevel(ctx context.Context, first, end int) bool {
 
 // getWorkers returns n workers, and creates them only as needed, because most searches need just
 // one.
-func (b *breadthFirst) getWorkers(n int) []engine.Worker {
+func (b *breadthFirst) getWorkers(n int) []statespace.Worker {
 	for len(b.workers) < n {
 		b.workers = append(b.workers, b.space.Worker())
 	}
@@ -82,7 +83,7 @@ func (b *breadthFirst) getWorkers(n int) []engine.Worker {
 
 // addTotals adds the counts of a range of states to b.total. The order of the calls does not
 // matter.
-func (b *breadthFirst) addTotals(totals engine.Totals) {
+func (b *breadthFirst) addTotals(totals statespace.Totals) {
 	b.total.Transitions += totals.Transitions
 	b.total.Ends += totals.Ends
 	b.total.Found = max(b.total.Found, totals.Found)

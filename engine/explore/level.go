@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/internal/yield"
+	"interleave/engine/statespace"
 )
 
 // A level expands the states of one depth, in parts and in parallel. Parts are committed in the
@@ -17,10 +18,10 @@ type level struct {
 	end    int // one past the level's last state
 
 	mu         sync.Mutex
-	next       int             // the first state that no thread has taken yet
-	free       []engine.Worker // idle workers
-	freed      sync.Cond       // signalled when a worker becomes idle or the level stops
-	expanded   []levelPart     // parts that wait to be committed
+	next       int                 // the first state that no thread has taken yet
+	free       []statespace.Worker // idle workers
+	freed      sync.Cond           // signalled when a worker becomes idle or the level stops
+	expanded   []levelPart         // parts that wait to be committed
 	committing bool
 	stopped    bool
 	panicked   *engine.Panic // the model's panic in the lowest state so far, or nil
@@ -29,7 +30,7 @@ type level struct {
 // A levelPart is a range of a level's states, with the worker that expands it.
 type levelPart struct {
 	first, end int
-	worker     engine.Worker
+	worker     statespace.Worker
 }
 
 // sparePartsPerThread is how many expanded parts per thread may wait to be committed.
@@ -120,7 +121,7 @@ func (l *level) commitInOrder(p levelPart) {
 
 // commitUnlocked releases l.mu, which must be held, while w adds its new states to the search. It
 // returns w's counts, and false if the limit on states or memory is reached.
-func (l *level) commitUnlocked(w engine.Worker) (engine.Totals, bool) {
+func (l *level) commitUnlocked(w statespace.Worker) (statespace.Totals, bool) {
 	l.committing = true
 	l.mu.Unlock()
 	defer func() {

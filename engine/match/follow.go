@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/internal/yield"
+	"interleave/engine/statespace"
 )
 
 // Danger is an invariant that no fitting schedule violates, but that can be violated after such a schedule ends.
@@ -39,7 +40,7 @@ const (
 
 // future holds the states that were explored after the end of a schedule.
 type future struct {
-	engine.Space
+	statespace.Space
 	events   []engine.EventInfo
 	depth    []int // for each state, the number of events that lead to it
 	within   int   // if the search is incomplete, the depth that it reached
@@ -119,9 +120,9 @@ func (f *Fit) unviolatedProperties(m engine.Machine) []engine.PropertyStatus {
 }
 
 func exploreFuture(ctx context.Context, m engine.Machine, from engine.State, most int) future {
-	f := future{Space: m.Space(from, engine.Limits{States: most, Bytes: maxFutureBytes}), events: m.Events(), depth: []int{0}}
+	f := future{Space: m.Space(from, statespace.Limits{States: most, Bytes: maxFutureBytes}), events: m.Events(), depth: []int{0}}
 	worker := f.Worker()
-	for first := 0; first < f.Len() && f.Full() == engine.NotFull && !yield.Stopped(ctx); first = f.Expanded() {
+	for first := 0; first < f.Len() && f.Full() == statespace.NotFull && !yield.Stopped(ctx); first = f.Expanded() {
 		worker.Expand(first, min(first+chunk, f.Len()))
 		worker.Commit()
 	}

@@ -8,6 +8,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/statespace"
 	"interleave/engine/verdict"
 )
 
@@ -106,7 +107,7 @@ func withRandomRun(trace engine.Trace, preset engine.Schedule) []engine.Schedule
 	dice := rand.New(rand.NewPCG(1, uint64(len(preset))))
 	state := m.Start()
 	for range randomSteps {
-		enabled := m.Space(state, engine.Limits{}).Enabled(0, nil)
+		enabled := m.Space(state, statespace.Limits{}).Enabled(0, nil)
 		if len(enabled) == 0 {
 			break
 		}

@@ -5,12 +5,12 @@ package hdds17579
 import (
 	"testing"
 
-	"interleave/engine"
 	"interleave/engine/ozone/raft"
+	"interleave/engine/statespace"
 )
 
 // every looks at each state of a setup, in the order of a breadth-first search.
-func every(t *testing.T, words string, look func(n int, s *state)) engine.Space {
+func every(t *testing.T, words string, look func(n int, s *state)) statespace.Space {
 	t.Helper()
 	s := Scenario()
 	setup, err := s.Setup(words)
@@ -18,7 +18,7 @@ func every(t *testing.T, words string, look func(n int, s *state)) engine.Space 
 		t.Fatal(err)
 	}
 	m := s.Build(setup)
-	space := m.Space(m.Start(), engine.Limits{})
+	space := m.Space(m.Start(), statespace.Limits{})
 	w := space.Worker()
 	for space.Expanded() < space.Len() {
 		first := space.Expanded()

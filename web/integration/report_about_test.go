@@ -12,6 +12,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/claim"
+	"interleave/engine/statespace"
 	"interleave/scenarios"
 	"interleave/scenarios/hdds17458"
 	"interleave/web"
@@ -194,7 +195,7 @@ type slow struct {
 	gate <-chan struct{}
 }
 
-func (m slow) Space(s engine.State, l engine.Limits) engine.Space {
+func (m slow) Space(s engine.State, l statespace.Limits) statespace.Space {
 	<-m.gate
 	return m.Machine.Space(s, l)
 }

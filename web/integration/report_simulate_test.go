@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/statespace"
 	"interleave/scenarios/hdds13086"
 	"interleave/scenarios/hdds16804"
 	"interleave/web"
@@ -44,7 +45,7 @@ func TestStoredRandomRunsAreNeverGood(t *testing.T) {
 // smallSpace is a machine whose searches stop after three states.
 type smallSpace struct{ engine.Machine }
 
-func (s smallSpace) Space(start engine.State, limits engine.Limits) engine.Space {
+func (s smallSpace) Space(start engine.State, limits statespace.Limits) statespace.Space {
 	limits.States = 3
 	return s.Machine.Space(start, limits)
 }

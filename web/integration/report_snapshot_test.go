@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 
 	"interleave/engine"
+	"interleave/engine/statespace"
 	"interleave/scenarios/hdds16804"
 	"interleave/scenarios/hdds17458"
 	"interleave/scenarios/hdds17579"
@@ -21,7 +22,7 @@ type heldSearch struct {
 	gate   <-chan struct{}
 }
 
-func (h heldSearch) Space(s engine.State, l engine.Limits) engine.Space {
+func (h heldSearch) Space(s engine.State, l statespace.Limits) statespace.Space {
 	if h.isHeld.Load() {
 		<-h.gate
 	}

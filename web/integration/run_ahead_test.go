@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine"
+	"interleave/engine/statespace"
 	"interleave/scenarios/hdds17458"
 	"interleave/web"
 )
@@ -77,7 +78,7 @@ type gatedMachine struct {
 	gate chan struct{}
 }
 
-func (m gatedMachine) Space(s engine.State, l engine.Limits) engine.Space {
+func (m gatedMachine) Space(s engine.State, l statespace.Limits) statespace.Space {
 	<-m.gate
 	return m.Machine.Space(s, l)
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/statespace"
 )
 
 // The ways in which an abstraction is unsound.
@@ -65,7 +66,7 @@ type checker[S comparable] struct {
 }
 
 func (c checker[S]) checkAllStates(start S) error {
-	space := c.Model.Space(start, engine.Limits{})
+	space := c.Model.Space(start, statespace.Limits{})
 	defer space.Free()
 	worker := space.Worker()
 	for n := 0; n < space.Len(); n++ {

@@ -8,6 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/claim"
 	"interleave/engine/report/claims"
+	"interleave/engine/statespace"
 	"interleave/scenarios/hdds17458"
 )
 
@@ -17,7 +18,7 @@ type slow struct {
 	before *time.Duration
 }
 
-func (m slow) Space(s engine.State, l engine.Limits) engine.Space {
+func (m slow) Space(s engine.State, l statespace.Limits) statespace.Space {
 	time.Sleep(*m.before)
 	*m.before = 0
 	return m.Machine.Space(s, l)

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore/results"
+	"interleave/engine/statespace"
 	"interleave/scenarios/hdds17458"
 	"interleave/scenarios/hdds17579"
 	"interleave/web/internal/failures"
@@ -18,7 +19,7 @@ type searchCounter struct {
 	searches *atomic.Int64
 }
 
-func (c searchCounter) Space(s engine.State, l engine.Limits) engine.Space {
+func (c searchCounter) Space(s engine.State, l statespace.Limits) statespace.Space {
 	c.searches.Add(1)
 	return c.Machine.Space(s, l)
 }

@@ -82,7 +82,7 @@ type PropertyStatus struct {
 
 // Defect reports whether the property is violated although it is required in this setup. That may be a
 // failure, or only a latent defect.
-func (v PropertyStatus) Defect() bool { return v.Outcome == Broken && !v.Optional }
+func (s PropertyStatus) Defect() bool { return s.Outcome == Broken && !s.Optional }
 
 func (p Property[S]) evaluate(s *S, names Names) PropertyStatus {
 	v := PropertyStatus{

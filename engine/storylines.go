@@ -186,10 +186,10 @@ func (t Trace) finalVerdictLines(before Trace) []string {
 }
 
 // formatLine returns text such as "agreement holds", or "agreement violated: " and the reason.
-func (v PropertyStatus) formatLine() string {
-	line := fmt.Sprintf("%s %s", v.Property, v.Outcome.Word())
-	if v.Reason != "" {
-		line += ": " + v.Reason
+func (s PropertyStatus) formatLine() string {
+	line := fmt.Sprintf("%s %s", s.Property, s.Outcome.Word())
+	if s.Reason != "" {
+		line += ": " + s.Reason
 	}
 	return line
 }

@@ -152,17 +152,17 @@ func compareStep(seen run, model *walker, before cells, total *comparison) ([]di
 
 // checkUnknownDifferences returns an error that lists the unknown differences and the runs in which
 // no value was compared, or nil.
-func (res comparison) checkUnknownDifferences() error {
+func (c comparison) checkUnknownDifferences() error {
 	const most = 40
 	var all []error
-	for _, d := range res.unknown[:min(len(res.unknown), most)] {
+	for _, d := range c.unknown[:min(len(c.unknown), most)] {
 		all = append(all, errors.New(d.String()))
 	}
-	if len(res.unknown) > most {
-		all = append(all, fmt.Errorf("and %d more differences", len(res.unknown)-most))
+	if len(c.unknown) > most {
+		all = append(all, fmt.Errorf("and %d more differences", len(c.unknown)-most))
 	}
-	if res.emptyRuns != nil {
-		all = append(all, fmt.Errorf("no value was compared in these runs: %s", strings.Join(res.emptyRuns, ", ")))
+	if c.emptyRuns != nil {
+		all = append(all, fmt.Errorf("no value was compared in these runs: %s", strings.Join(c.emptyRuns, ", ")))
 	}
 	return errors.Join(all...)
 }

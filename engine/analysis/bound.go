@@ -9,13 +9,13 @@ import (
 
 // haltedAt tells whether a fault or a bound has halted the system at a step. On pages, the last step of the tail also
 // counts as halted if the run waits there for the reader: see finalWait.
-func (f *ExtendedRun) haltedAt(step int) condition {
-	halt := f.halt(f.Trace.Steps[step].State)
-	wait := f.finalWait()
+func (ext *ExtendedRun) haltedAt(step int) condition {
+	halt := ext.halt(ext.Trace.Steps[step].State)
+	wait := ext.finalWait()
 	switch {
-	case !wait.holds || step < f.Trace.Len():
+	case !wait.holds || step < ext.Trace.Len():
 		return halt
-	case f.awaited.needsSetting:
+	case ext.awaited.needsSetting:
 		return stated(halt.words + ", so " + sayWaitsFor + wait.words + sayNeedsSetting)
 	case halt.holds:
 		return stated(halt.words + ", so " + sayWaitsFor + wait.words)
@@ -25,7 +25,9 @@ func (f *ExtendedRun) haltedAt(step int) condition {
 }
 
 // endsAlive reports whether the tail ends at rest or in a loop, in a system that has not halted.
-func (f *ExtendedRun) endsAlive() bool { return f.isTailComplete() && !f.haltedAt(f.Trace.Len()).holds }
+func (ext *ExtendedRun) endsAlive() bool {
+	return ext.isTailComplete() && !ext.haltedAt(ext.Trace.Len()).holds
+}
 
 // limitsAfter follows a move and its tail. spent tells whether, in any of those states, an event is refused only
 // because of a bound. halted tells whether the system has halted at the end of the tail.

@@ -46,11 +46,11 @@ func (r *VersionResults) Label(e engine.Event) Label {
 
 // isOtherProblemAfter reports whether an event after a step would cause a failure that has nothing to do
 // with the report's bug.
-func (f *ExtendedRun) isOtherProblemAfter(step int, e engine.Event) bool {
-	if f.declared.IsOtherProblem == nil {
+func (ext *ExtendedRun) isOtherProblemAfter(step int, e engine.Event) bool {
+	if ext.declared.IsOtherProblem == nil {
 		return false
 	}
-	after := *f
-	after.Trace = engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}.Further(engine.Schedule{e})
+	after := *ext
+	after.Trace = engine.Trace{Machine: ext.Trace.Machine, Steps: ext.Trace.Steps[:step+1]}.Further(engine.Schedule{e})
 	return after.causesFailure(step+1) && after.isOtherProblem(step+1)
 }

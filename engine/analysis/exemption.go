@@ -15,20 +15,20 @@ import (
 // An exemption names a violation that pages do not count.
 type exemption struct{ step, property int }
 
-// findExemptions returns the latent defects of f that pages do not count. Such a defect is only on unpatched nodes,
+// findExemptions returns the latent defects of ext that pages do not count. Such a defect is only on unpatched nodes,
 // and violates a property that is not required when all nodes are unpatched.
-func (f *ExtendedRun) findExemptions(replay Replayer) (all []exemption) {
-	unpatched, ok := compare.WithRole(f.Setup, engine.SetupUnpatched)
-	if !ok || unpatched == f.Setup || f.MayUpgrade() {
+func (ext *ExtendedRun) findExemptions(replay Replayer) (all []exemption) {
+	unpatched, ok := compare.WithRole(ext.Setup, engine.SetupUnpatched)
+	if !ok || unpatched == ext.Setup || ext.MayUpgrade() {
 		return nil
 	}
 	for _, v := range replay(unpatched, nil).Steps[0].Verdicts {
-		property := f.propertyIndex(v.Property)
-		if !v.Optional || property < 0 || f.roles[property] != cause {
+		property := ext.propertyIndex(v.Property)
+		if !v.Optional || property < 0 || ext.roles[property] != cause {
 			continue
 		}
-		for step := range f.Trace.Steps {
-			if f.isViolated(step, property) && f.areUnpatched(f.Trace.Steps[step].Verdicts[property].Cells, unpatched) {
+		for step := range ext.Trace.Steps {
+			if ext.isViolated(step, property) && ext.areUnpatched(ext.Trace.Steps[step].Verdicts[property].Cells, unpatched) {
 				all = append(all, exemption{step: step, property: property})
 			}
 		}
@@ -38,10 +38,10 @@ func (f *ExtendedRun) findExemptions(replay Replayer) (all []exemption) {
 
 // areUnpatched reports whether all the cells are on nodes that run the same version as in the unpatched setup. It is
 // false if there are no cells.
-func (f *ExtendedRun) areUnpatched(cells []string, unpatched engine.Setup) bool {
-	for _, sw := range f.Setup.Scenario().Switches {
+func (ext *ExtendedRun) areUnpatched(cells []string, unpatched engine.Setup) bool {
+	for _, sw := range ext.Setup.Scenario().Switches {
 		isOnNode := func(cell string) bool { return strings.HasPrefix(cell, sw.Component+"/") }
-		if sw.Version && f.Setup.Get(sw.Key) != unpatched.Get(sw.Key) && slices.ContainsFunc(cells, isOnNode) {
+		if sw.Version && ext.Setup.Get(sw.Key) != unpatched.Get(sw.Key) && slices.ContainsFunc(cells, isOnNode) {
 			return false
 		}
 	}
@@ -49,16 +49,16 @@ func (f *ExtendedRun) areUnpatched(cells []string, unpatched engine.Setup) bool 
 }
 
 // exempt judges the steps of a new extended run again, and ignores the exempted violations.
-func (f *ExtendedRun) exempt(exemptions []exemption) {
-	f.exemptions = exemptions
+func (ext *ExtendedRun) exempt(exemptions []exemption) {
+	ext.exemptions = exemptions
 	if len(exemptions) == 0 {
 		return
 	}
-	f.Trace = withExemptions(f.Trace, exemptions)
-	f.Marks.Dormant = -1
-	f.Marks.Failure = -1
-	f.Marks.Healed = -1
-	f.judgeSteps()
+	ext.Trace = withExemptions(ext.Trace, exemptions)
+	ext.Marks.Dormant = -1
+	ext.Marks.Failure = -1
+	ext.Marks.Healed = -1
+	ext.judgeSteps()
 }
 
 // withExemptions returns a copy of a trace in which the exempted violations are marked Optional. It ignores
@@ -75,17 +75,17 @@ func withExemptions(t engine.Trace, exemptions []exemption) engine.Trace {
 	return t
 }
 
-// applyExemptions applies f's exemptions to r, so that both count the same violations. r must be a new [Run] of f's
+// applyExemptions applies ext's exemptions to r, so that both count the same violations. r must be a new [Run] of ext's
 // own steps.
-func (f *ExtendedRun) applyExemptions(r *Run) {
-	if len(f.exemptions) > 0 {
-		r.Trace = withExemptions(r.Trace, f.exemptions)
+func (ext *ExtendedRun) applyExemptions(r *Run) {
+	if len(ext.exemptions) > 0 {
+		r.Trace = withExemptions(r.Trace, ext.exemptions)
 		r.firstViolated = compare.FirstViolation(r.Trace, "")
 	}
 }
 
 // hasLatentDefect reports whether a step has a latent defect of property i: the property describes a cause, the step
 // violates it, and it is required at that step.
-func (f *ExtendedRun) hasLatentDefect(step, i int) bool {
-	return f.roles[i] == cause && f.isViolated(step, i) && !f.Trace.Steps[step].Verdicts[i].Optional
+func (ext *ExtendedRun) hasLatentDefect(step, i int) bool {
+	return ext.roles[i] == cause && ext.isViolated(step, i) && !ext.Trace.Steps[step].Verdicts[i].Optional
 }

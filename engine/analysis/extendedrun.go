@@ -114,29 +114,29 @@ func Extend(replay Replayer, setup engine.Setup, schedule engine.Schedule) *Exte
 
 // complete finishes a new extended run, and returns it. It compares the run with other versions, compares the
 // replicas, and sets End and isPending.
-func (f *ExtendedRun) complete(replay Replayer) *ExtendedRun {
-	f.awaited = resultOrZero(func() wait { return f.findAwaited(replay) })
-	f.markImpossibleInEveryVersion(replay)
-	f.markDifferenceFromUnpatched(replay)
-	f.markReplicasAgreeAgain()
-	f.compareReplicas = sync.OnceValue(f.newComparison)
-	f.setEndOutcome()
-	f.undone = resultOrZero(func() string { return f.findUndoneWork(replay) })
-	f.tryDeclarations()
-	f.IsPending = f.Marks.Failure > 0 || slices.ContainsFunc(f.steps, func(s stepState) bool { return !s.isOutcomeFinal() })
-	return f
+func (ext *ExtendedRun) complete(replay Replayer) *ExtendedRun {
+	ext.awaited = resultOrZero(func() wait { return ext.findAwaited(replay) })
+	ext.markImpossibleInEveryVersion(replay)
+	ext.markDifferenceFromUnpatched(replay)
+	ext.markReplicasAgreeAgain()
+	ext.compareReplicas = sync.OnceValue(ext.newComparison)
+	ext.setEndOutcome()
+	ext.undone = resultOrZero(func() string { return ext.findUndoneWork(replay) })
+	ext.tryDeclarations()
+	ext.IsPending = ext.Marks.Failure > 0 || slices.ContainsFunc(ext.steps, func(s stepState) bool { return !s.isOutcomeFinal() })
+	return ext
 }
 
-// Enter returns the extended run for a reader who has stepped into the tail. It is a copy of f in which those steps count
+// Enter returns the extended run for a reader who has stepped into the tail. It is a copy of ext in which those steps count
 // as the run's own, so it needs no new replay or search. It returns nil unless schedule is the run followed by the
 // start of its tail. It also returns nil if the tail was cut at its length limit.
-func (f *ExtendedRun) Enter(schedule engine.Schedule) *ExtendedRun {
+func (ext *ExtendedRun) Enter(schedule engine.Schedule) *ExtendedRun {
 	own := len(schedule)
-	entersTail := own > f.Own && f.Schedule.HasPrefix(schedule)
-	if !entersTail || f.Stop == AtLengthLimit {
+	entersTail := own > ext.Own && ext.Schedule.HasPrefix(schedule)
+	if !entersTail || ext.Stop == AtLengthLimit {
 		return nil
 	}
-	entered := *f
+	entered := *ext
 	entered.Own = own
 	entered.setEndOutcome()
 	return &entered
@@ -165,9 +165,9 @@ func newExtendedRunWithoutTail(setup engine.Setup, own engine.Trace) *ExtendedRu
 }
 
 // leftAloneFrom returns the extended run of the run if the system is left alone from a step on.
-func (f *ExtendedRun) leftAloneFrom(step int) *ExtendedRun {
-	own := engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}
-	return newExtendedRun(f.Setup, own.Further(nil), f.Schedule[:step], f.excusesWaits)
+func (ext *ExtendedRun) leftAloneFrom(step int) *ExtendedRun {
+	own := engine.Trace{Machine: ext.Trace.Machine, Steps: ext.Trace.Steps[:step+1]}
+	return newExtendedRun(ext.Setup, own.Further(nil), ext.Schedule[:step], ext.excusesWaits)
 }
 
 // resultOrZero returns the result of call, or the zero value if it panics. Pages then fall back on
@@ -178,20 +178,20 @@ func resultOrZero[T any](call func() T) (result T) {
 }
 
 // IsCause reports whether a property describes a cause, so that violating it causes no failure yet.
-func (f *ExtendedRun) IsCause(property string) bool {
-	i := f.propertyIndex(property)
-	return i >= 0 && f.roles[i] == cause
+func (ext *ExtendedRun) IsCause(property string) bool {
+	i := ext.propertyIndex(property)
+	return i >= 0 && ext.roles[i] == cause
 }
 
 // isViolated reports whether property i is violated at a step. It returns false for a negative step.
-func (f *ExtendedRun) isViolated(step, i int) bool {
-	return step >= 0 && f.Trace.Steps[step].Verdicts[i].Outcome == engine.Broken
+func (ext *ExtendedRun) isViolated(step, i int) bool {
+	return step >= 0 && ext.Trace.Steps[step].Verdicts[i].Outcome == engine.Broken
 }
 
 // firstViolationStep returns the first step that violates property i, or -1.
-func (f *ExtendedRun) firstViolationStep(i int) int {
-	for step := 0; i >= 0 && step <= f.Trace.Len(); step++ {
-		if f.isViolated(step, i) {
+func (ext *ExtendedRun) firstViolationStep(i int) int {
+	for step := 0; i >= 0 && step <= ext.Trace.Len(); step++ {
+		if ext.isViolated(step, i) {
 			return step
 		}
 	}
@@ -200,55 +200,55 @@ func (f *ExtendedRun) firstViolationStep(i int) int {
 
 // violatedKindsAt classifies the violations at a step. hasCause reports a latent defect, and hasFailure a property whose
 // violation is a failure. causesFailure reports that the step has newly violated such a property.
-func (f *ExtendedRun) violatedKindsAt(step int) (hasCause, hasFailure, causesFailure bool) {
-	for i, r := range f.roles {
-		if r == ignored || !f.isViolated(step, i) {
+func (ext *ExtendedRun) violatedKindsAt(step int) (hasCause, hasFailure, causesFailure bool) {
+	for i, r := range ext.roles {
+		if r == ignored || !ext.isViolated(step, i) {
 			continue
 		}
 		if r == cause {
-			hasCause = hasCause || f.hasLatentDefect(step, i)
+			hasCause = hasCause || ext.hasLatentDefect(step, i)
 		} else {
 			hasFailure = true
-			causesFailure = causesFailure || !f.isViolated(step-1, i)
+			causesFailure = causesFailure || !ext.isViolated(step-1, i)
 		}
 	}
 	return hasCause, hasFailure, causesFailure
 }
 
-func (f *ExtendedRun) causesFailure(step int) bool {
-	_, _, does := f.violatedKindsAt(step)
+func (ext *ExtendedRun) causesFailure(step int) bool {
+	_, _, does := ext.violatedKindsAt(step)
 	return does
 }
 
 // judgeSteps sets the outcome of each step, and Marks.Failure, Healed and Dormant, without a search.
 // It also notes the steps from which the rest of the trace is a fair order without a failure.
-func (f *ExtendedRun) judgeSteps() {
-	f.steps = make([]stepState, len(f.Trace.Steps))
+func (ext *ExtendedRun) judgeSteps() {
+	ext.steps = make([]stepState, len(ext.Trace.Steps))
 	now := stepState{outcome: Well, failure: -1}
-	for n := range f.steps {
-		hasCause, hasFailure, causesFailure := f.violatedKindsAt(n)
+	for n := range ext.steps {
+		hasCause, hasFailure, causesFailure := ext.violatedKindsAt(n)
 		hasFailed := now.failure >= 0 // from then on, each step is either Failed or Healed
 		switch {
 		case causesFailure && now.outcome != Failed:
 			now.outcome = Failed
 			now.failure = n
-			setIfUnset(&f.Marks.Failure, n)
-		case now.outcome == Failed && !causesFailure && f.isDataRestored(n, now.failure, hasFailure):
+			setIfUnset(&ext.Marks.Failure, n)
+		case now.outcome == Failed && !causesFailure && ext.isDataRestored(n, now.failure, hasFailure):
 			now.outcome = Healed
-			setIfUnset(&f.Marks.Healed, n)
+			setIfUnset(&ext.Marks.Healed, n)
 		case !hasFailed && hasCause:
 			now.outcome = Dormant
-			setIfUnset(&f.Marks.Dormant, n)
+			setIfUnset(&ext.Marks.Dormant, n)
 		case !hasFailed:
 			now.outcome = Well
 		}
-		f.steps[n] = now
+		ext.steps[n] = now
 	}
-	if f.endsHarmlessly() {
-		f.steps[f.Trace.Len()].fate = safe
+	if ext.endsHarmlessly() {
+		ext.steps[ext.Trace.Len()].fate = safe
 	}
-	for n := f.Trace.Len() - 1; n >= 0; n-- {
-		f.steps[n].fate = f.fateFromNextStep(n)
+	for n := ext.Trace.Len() - 1; n >= 0; n-- {
+		ext.steps[n].fate = ext.fateFromNextStep(n)
 	}
 }
 
@@ -261,110 +261,110 @@ func setIfUnset(mark *int, step int) {
 // isDataRestored reports whether the system has recovered at step from the failure that began at the
 // step a failure. The scenario may have its own test for that. Otherwise the system has recovered once
 // nothing but latent defects is violated, that is, when hasFailure is false.
-func (f *ExtendedRun) isDataRestored(step, failure int, hasFailure bool) bool {
-	if f.declared.IsRestored == nil {
+func (ext *ExtendedRun) isDataRestored(step, failure int, hasFailure bool) bool {
+	if ext.declared.IsRestored == nil {
 		return !hasFailure
 	}
-	return callDeclared(f.declared.IsRestored, f.momentAt(step, failure))
+	return callDeclared(ext.declared.IsRestored, ext.momentAt(step, failure))
 }
 
 // fateFromNextStep tells from step+1, without a search, whether a failure can be avoided after step. If
 // the next event cannot happen, both steps have the same answer. If it is fair, causes no failure and
 // leads to a safe step, the answer is safe. Otherwise it is unknown.
-func (f *ExtendedRun) fateFromNextStep(step int) fate {
-	next := &f.Trace.Steps[step+1]
-	fate := f.steps[step+1].fate
+func (ext *ExtendedRun) fateFromNextStep(step int) fate {
+	next := &ext.Trace.Steps[step+1]
+	fate := ext.steps[step+1].fate
 	switch {
 	case !next.Happened():
 		return fate
-	case fate == safe && f.Trace.Machine.Events()[next.Event].Fair && !f.causesFailure(step+1):
+	case fate == safe && ext.Trace.Machine.Events()[next.Event].Fair && !ext.causesFailure(step+1):
 		return safe
 	}
 	return unknown
 }
 
-// setEndOutcome sets f.End. A failure that occurs only in the tail gives [Open], because the tail is
+// setEndOutcome sets ext.End. A failure that occurs only in the tail gives [Open], because the tail is
 // just one of the possible orders.
-func (f *ExtendedRun) setEndOutcome() {
-	own := f.steps[f.Own]
-	last := f.steps[f.Trace.Len()]
+func (ext *ExtendedRun) setEndOutcome() {
+	own := ext.steps[ext.Own]
+	last := ext.steps[ext.Trace.Len()]
 	switch hasFailed := own.failure >= 0 || own.outcome == Decided; {
-	case hasFailed && last.outcome == Healed && !f.loopCausesFailure():
-		f.End = Healed
+	case hasFailed && last.outcome == Healed && !ext.loopCausesFailure():
+		ext.End = Healed
 	case hasFailed:
-		f.End = Failed
+		ext.End = Failed
 	case last.failure >= 0 || last.outcome == Decided:
-		f.End = Open
+		ext.End = Open
 	default:
-		f.End = last.outcome
+		ext.End = last.outcome
 	}
 }
 
 func (s stepState) isOutcomeFinal() bool { return s.outcome == Failed || s.fate != unknown }
 
 // At returns the outcome of a step of the run or of its tail.
-func (f *ExtendedRun) At(step int) Outcome { return f.steps[step].outcome }
+func (ext *ExtendedRun) At(step int) Outcome { return ext.steps[step].outcome }
 
 // IsKnown reports whether the outcome of a step is final. If not, a failure may be unavoidable there
 // ([Decided]), but the search for that has not run yet or has reached its limit.
-func (f *ExtendedRun) IsKnown(step int) bool { return f.steps[step].isOutcomeFinal() }
+func (ext *ExtendedRun) IsKnown(step int) bool { return ext.steps[step].isOutcomeFinal() }
 
 // Sign returns the sign of a step. It is ✕ if a failure has happened or is inevitable, even after a recovery, and ▲
 // for a latent defect. It is ✓ only for the last step of the run and its tail, if that step is [Well] and is not step
 // 0. The system must also rest or loop there without having halted, in a version that the report does not reject.
 // Other steps have no sign.
-func (f *ExtendedRun) Sign(step int) Sign {
-	switch outcome := f.At(step); {
+func (ext *ExtendedRun) Sign(step int) Sign {
+	switch outcome := ext.At(step); {
 	case outcome == Failed || outcome == Decided || outcome == Healed:
 		return Bad
 	case outcome == Dormant:
 		return Warning
-	case outcome == Well && f.isLastStep(step) && f.canVouchForEnd():
+	case outcome == Well && ext.isLastStep(step) && ext.canVouchForEnd():
 		return Good
 	}
 	return NoSign
 }
 
 // isLastStep reports whether a step is the last event of the run and its tail. Step 0 is no event.
-func (f *ExtendedRun) isLastStep(step int) bool { return step > 0 && step == f.Trace.Len() }
+func (ext *ExtendedRun) isLastStep(step int) bool { return step > 0 && step == ext.Trace.Len() }
 
 // canVouchForEnd reports whether an end without a violation deserves ✓. It does not if the system has merely
 // halted, if the work at stake is never done, if the report rejects the version, or if a function of the model has
 // panicked.
-func (f *ExtendedRun) canVouchForEnd() bool {
-	if !f.endsAlive() || f.undone != "" {
+func (ext *ExtendedRun) canVouchForEnd() bool {
+	if !ext.endsAlive() || ext.undone != "" {
 		return false
 	}
-	return f.Setup.Rejected() == "" && !f.hasPanicked()
+	return ext.Setup.Rejected() == "" && !ext.hasPanicked()
 }
 
 // isTailComplete reports whether the tail ends at rest or in a loop, and so was not cut short.
-func (f *ExtendedRun) isTailComplete() bool { return f.Stop == AtRest || f.Stop == InLoop }
+func (ext *ExtendedRun) isTailComplete() bool { return ext.Stop == AtRest || ext.Stop == InLoop }
 
 // passes reports whether the run and its tail have no failure.
-func (f *ExtendedRun) passes() bool { return f.Marks.Failure < 0 && f.End != Unfit }
+func (ext *ExtendedRun) passes() bool { return ext.Marks.Failure < 0 && ext.End != Unfit }
 
-// StepInto returns the given address of f's run, moved to step. If step lies in the tail, the
+// StepInto returns the given address of ext's run, moved to step. If step lies in the tail, the
 // events up to it become part of the run. step is capped at the tail's end and at
 // [address.MaxEvents].
-func (f *ExtendedRun) StepInto(at address.Address, step int) address.Address {
+func (ext *ExtendedRun) StepInto(at address.Address, step int) address.Address {
 	at.Tail = 0
-	step = min(step, f.Trace.Len(), address.MaxEvents)
+	step = min(step, ext.Trace.Len(), address.MaxEvents)
 	if step > len(at.Schedule) {
-		return at.Onto(f.Schedule[:step:step], step)
+		return at.Onto(ext.Schedule[:step:step], step)
 	}
 	return at.At(step)
 }
 
 // Failure returns the address of the first failure, with as much of the tail as leads there. It
 // returns false if there is no failure, or it lies beyond step [address.MaxEvents].
-func (f *ExtendedRun) Failure() (address.Address, bool) {
-	step := f.Marks.Failure
+func (ext *ExtendedRun) Failure() (address.Address, bool) {
+	step := ext.Marks.Failure
 	if step < 0 || step > address.MaxEvents {
 		return address.Address{}, false
 	}
-	return address.Of(f.Setup.Scenario(), f.Setup, slices.Clip(f.Schedule[:max(step, f.Own)])).At(step), true
+	return address.Of(ext.Setup.Scenario(), ext.Setup, slices.Clip(ext.Schedule[:max(step, ext.Own)])).At(step), true
 }
 
 // EndsWell reports whether a replay has shown that the run ends without a failure.
-func (f *ExtendedRun) EndsWell() bool { return f.End == Well && f.Sign(f.Trace.Len()) == Good }
+func (ext *ExtendedRun) EndsWell() bool { return ext.End == Well && ext.Sign(ext.Trace.Len()) == Good }

@@ -15,22 +15,22 @@ func isElection(e engine.EventInfo) bool { return !e.Fair && e.Sign == engine.El
 //
 // An election comes before the end of a fault, even if the bound on terms forbids that election. Say that the leader of
 // three nodes is partitioned. The other two are a majority, so it would be wrong to say that they wait for the leader.
-func (f *ExtendedRun) findEndOfHalt(replay Replayer) wait {
-	if f.awaitsElection() {
+func (ext *ExtendedRun) findEndOfHalt(replay Replayer) wait {
+	if ext.awaitsElection() {
 		return wait{event: anElection}
 	}
-	w := newWalker(f.Trace.Machine)
-	end := f.Trace.Steps[f.Trace.Len()].State
-	halt := f.halt(end)
-	laxer := f.haltsWithHigherBounds(replay)
+	w := newWalker(ext.Trace.Machine)
+	end := ext.Trace.Steps[ext.Trace.Len()].State
+	halt := ext.halt(end)
+	laxer := ext.haltsWithHigherBounds(replay)
 	if slices.ContainsFunc(laxer, haltedRun.canElect) {
 		return wait{event: anElection, needsSetting: true}
 	}
 
 	remedies := w.findRemedies(end)
 	for _, m := range remedies {
-		if f.halt(m.state) != halt {
-			return f.waitForRemedy(m)
+		if ext.halt(m.state) != halt {
+			return ext.waitForRemedy(m)
 		}
 	}
 	if len(remedies) == 0 {
@@ -38,10 +38,10 @@ func (f *ExtendedRun) findEndOfHalt(replay Replayer) wait {
 	}
 
 	// No single remedy is enough.
-	repaired := haltedRun{walker: w, state: end, halt: f.halt}.withoutFaults()
+	repaired := haltedRun{walker: w, state: end, halt: ext.halt}.withoutFaults()
 	switch {
-	case !f.halt(repaired.state).holds:
-		return f.waitForRemedy(remedies[0])
+	case !ext.halt(repaired.state).holds:
+		return ext.waitForRemedy(remedies[0])
 	case repaired.canElect():
 		return wait{event: anElection}
 	case slices.ContainsFunc(laxer, func(r haltedRun) bool { return r.withoutFaults().canElect() }):
@@ -73,18 +73,18 @@ func (r haltedRun) withoutFaults() haltedRun {
 	return r
 }
 
-// haltsWithHigherBounds replays f with one numeric setting raised at a time. It returns the replays that take the same
+// haltsWithHigherBounds replays ext with one numeric setting raised at a time. It returns the replays that take the same
 // events and end in the same halt. A number that is no bound, such as the size of the cluster, changes one or the other.
-func (f *ExtendedRun) haltsWithHigherBounds(replay Replayer) (all []haltedRun) {
-	if !slices.ContainsFunc(f.Trace.Machine.Events(), isElection) {
+func (ext *ExtendedRun) haltsWithHigherBounds(replay Replayer) (all []haltedRun) {
+	if !slices.ContainsFunc(ext.Trace.Machine.Events(), isElection) {
 		return nil
 	}
-	halt := f.halt(f.Trace.Steps[f.Trace.Len()].State)
-	for _, setup := range raiseEachNumber(f.Setup) {
+	halt := ext.halt(ext.Trace.Steps[ext.Trace.Len()].State)
+	for _, setup := range raiseEachNumber(ext.Setup) {
 		_ = engine.Contain(func() { // a panic is reported if the reader opens that setup
 			start := replay(setup, nil)
 			r := haltedRun{walker: newWalker(start.Machine), state: start.Steps[0].State}
-			for _, step := range f.Trace.Steps[1:] {
+			for _, step := range ext.Trace.Steps[1:] {
 				next, happens := r.quiet.Next(r.state, step.Event)
 				if happens != step.Happened() {
 					return
@@ -126,11 +126,11 @@ func raiseEachNumber(setup engine.Setup) (all []engine.Setup) {
 
 // stopsForElection reports whether the tail ends only because nobody starts an election that the settings allow. That
 // is also so if a client keeps retrying meanwhile.
-func (f *ExtendedRun) stopsForElection() bool {
-	isAwaited := f.finalWait().holds && f.awaited == wait{event: anElection}
-	switch f.Stop {
+func (ext *ExtendedRun) stopsForElection() bool {
+	isAwaited := ext.finalWait().holds && ext.awaited == wait{event: anElection}
+	switch ext.Stop {
 	case AtRest:
-		return isAwaited || f.awaitsElection()
+		return isAwaited || ext.awaitsElection()
 	case InLoop:
 		return isAwaited
 	}
@@ -138,10 +138,10 @@ func (f *ExtendedRun) stopsForElection() bool {
 }
 
 // awaitsElection reports whether the tail ends in a halt that an election would end.
-func (f *ExtendedRun) awaitsElection() bool {
-	end := f.Trace.Steps[f.Trace.Len()].State
-	if !f.halt(end).holds {
+func (ext *ExtendedRun) awaitsElection() bool {
+	end := ext.Trace.Steps[ext.Trace.Len()].State
+	if !ext.halt(end).holds {
 		return false
 	}
-	return resultOrZero(haltedRun{walker: newWalker(f.Trace.Machine), state: end, halt: f.halt}.canElect)
+	return resultOrZero(haltedRun{walker: newWalker(ext.Trace.Machine), state: end, halt: ext.halt}.canElect)
 }

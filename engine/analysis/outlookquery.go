@@ -51,13 +51,13 @@ type OutlookResult struct {
 
 // outlookQueryAt returns the query for a search that tells whether a failure can follow step. hasCounterexample
 // says that the run itself leads to a failure from there, so only a shorter path is of interest.
-func (f *ExtendedRun) outlookQueryAt(step int, hasCounterexample bool) OutlookQuery {
-	met := f.propertyMasks().metPropertiesPerStep(f.Trace.Steps[:step+1])[step]
+func (ext *ExtendedRun) outlookQueryAt(step int, hasCounterexample bool) OutlookQuery {
+	met := ext.propertyMasks().metPropertiesPerStep(ext.Trace.Steps[:step+1])[step]
 	return OutlookQuery{
-		setup:             f.Setup,
-		from:              node{f.Trace.Steps[step].State, met},
+		setup:             ext.Setup,
+		from:              node{ext.Trace.Steps[step].State, met},
 		hasCounterexample: hasCounterexample,
-		excusesWaits:      f.hasRemedies(),
+		excusesWaits:      ext.hasRemedies(),
 	}
 }
 
@@ -160,38 +160,38 @@ func (s *search) newFailureQuery(from node, ignored uint64) explore.FailureQuery
 // isSetupProvenSafe reports whether the given stored search of the whole setup is complete and
 // found no failure. It is false for a draft, which changes too often. If it is true, the caller
 // skips the random runs. It still runs its own bounded search, because the stored one may be stale.
-func (f *ExtendedRun) isSetupProvenSafe(stored explore.Result) bool {
+func (ext *ExtendedRun) isSetupProvenSafe(stored explore.Result) bool {
 	for i, a := range stored.Answers {
-		if f.roles[i] >= failing && a.Verdict != engine.Holds {
+		if ext.roles[i] >= failing && a.Verdict != engine.Holds {
 			return false
 		}
 	}
-	return stored.Complete && !f.Setup.Scenario().Draft
+	return stored.Complete && !ext.Setup.Scenario().Draft
 }
 
 // isAbstractionSafe reports whether the stored search of the setup's abstraction proves each property
 // whose violation is a failure.
-func (f *ExtendedRun) isAbstractionSafe() bool {
-	proof, ok := results.FindProof(f.Setup)
-	for i, v := range f.Trace.Steps[0].Verdicts {
-		ok = ok && (f.roles[i] < failing || proof.Proves(v.Property))
+func (ext *ExtendedRun) isAbstractionSafe() bool {
+	proof, ok := results.FindProof(ext.Setup)
+	for i, v := range ext.Trace.Steps[0].Verdicts {
+		ok = ok && (ext.roles[i] < failing || proof.Proves(v.Property))
 	}
 	return ok
 }
 
 // likelyFailingRuns returns at most maxKnownRuns runs that are likely to fail. First come the
-// counterexamples of the given stored search of f's setup. Then come the report's run, and the
+// counterexamples of the given stored search of ext's setup. Then come the report's run, and the
 // presets of that setup whose Headline names a property.
-func (f *ExtendedRun) likelyFailingRuns(stored explore.Result) (all []engine.Schedule) {
-	s := f.Setup.Scenario()
+func (ext *ExtendedRun) likelyFailingRuns(stored explore.Result) (all []engine.Schedule) {
+	s := ext.Setup.Scenario()
 	for i, a := range stored.Answers {
-		if f.roles[i] >= failing && a.Found() {
+		if ext.roles[i] >= failing && a.Found() {
 			all = append(all, a.Schedule)
 		}
 	}
 	for _, p := range s.Presets {
 		setup, schedule, err := s.Preset(p.Name)
-		failsInThisSetup := setup == f.Setup && p.Headline != ""
+		failsInThisSetup := setup == ext.Setup && p.Headline != ""
 		if err == nil && (p.IsReport() || failsInThisSetup) {
 			all = append(all, schedule)
 		}

@@ -241,8 +241,8 @@ func (r *Result) baselineRun() *ExtendedRun {
 }
 
 // hasSameStates reports whether both extended runs pass through the same states, tails included.
-func (f *ExtendedRun) hasSameStates(other *ExtendedRun) bool {
-	return slices.EqualFunc(f.Trace.Steps, other.Trace.Steps, func(a, b engine.Step) bool { return a.State == b.State })
+func (ext *ExtendedRun) hasSameStates(other *ExtendedRun) bool {
+	return slices.EqualFunc(ext.Trace.Steps, other.Trace.Steps, func(a, b engine.Step) bool { return a.State == b.State })
 }
 
 // MissingPatches returns the components that also need the patch for the run and its tail to pass. The list is

@@ -144,69 +144,69 @@ func (w *walker) loopLength(path, enabled []move) int {
 	return 0
 }
 
-// addTail sets f.Trace and f.Schedule to the given trace, a replay of schedule, followed by its
-// tail, and f.Stop to why the tail ends. If the model panics, there is no tail.
-func (f *ExtendedRun) addTail(own engine.Trace, schedule engine.Schedule) {
-	if engine.Contain(func() { f.walkTail(own, schedule) }) != nil {
-		f.Trace = own
-		f.Schedule = slices.Clip(schedule)
-		f.Stop = ModelFailed
-		f.loopStart = 0
+// addTail sets ext.Trace and ext.Schedule to the given trace, a replay of schedule, followed by its
+// tail, and ext.Stop to why the tail ends. If the model panics, there is no tail.
+func (ext *ExtendedRun) addTail(own engine.Trace, schedule engine.Schedule) {
+	if engine.Contain(func() { ext.walkTail(own, schedule) }) != nil {
+		ext.Trace = own
+		ext.Schedule = slices.Clip(schedule)
+		ext.Stop = ModelFailed
+		ext.loopStart = 0
 	}
 }
 
 // walkTail adds the tail to the given trace like addTail, but lets a panic of the model through. It
 // judges liveness properties only at the end of the tail, so that a fault and its undoing do not count
 // as an endless loop.
-func (f *ExtendedRun) walkTail(own engine.Trace, schedule engine.Schedule) {
+func (ext *ExtendedRun) walkTail(own engine.Trace, schedule engine.Schedule) {
 	w := newWalker(own.Machine)
 	tail, stop, loop := w.extendFairly(w.trailingFairMoves(own.Steps))
 	whole := own
-	f.Schedule = slices.Clip(schedule)
-	f.Stop = stop
+	ext.Schedule = slices.Clip(schedule)
+	ext.Stop = stop
 	if len(tail) > 0 {
-		f.Schedule = slices.Clip(append(f.Schedule, w.toSchedule(tail)...))
-		whole = own.Further(f.Schedule[f.Own:])
+		ext.Schedule = slices.Clip(append(ext.Schedule, w.toSchedule(tail)...))
+		whole = own.Further(ext.Schedule[ext.Own:])
 	}
-	f.Trace = whole
+	ext.Trace = whole
 	if stop != AtLengthLimit {
-		f.Trace = whole.Ended()
+		ext.Trace = whole.Ended()
 	}
 	if loop > 0 {
-		f.loopStart = loopStart(whole, loop)
+		ext.loopStart = loopStart(whole, loop)
 	}
-	if !f.violatesLiveness() {
-		f.cutAtRestingPlace()
-	} else if bound := f.blockingBound(whole.Steps[whole.Len()].State); bound.holds {
-		f.Trace = whole
-		f.Stop = AtModelBound
-		f.loopStart = 0
-		f.usedUp = bound.words
-	} else if f.onlyWaits(w, whole.Steps[whole.Len()].State) {
-		f.Trace = whole
+	if !ext.violatesLiveness() {
+		ext.cutAtRestingPlace()
+	} else if bound := ext.blockingBound(whole.Steps[whole.Len()].State); bound.holds {
+		ext.Trace = whole
+		ext.Stop = AtModelBound
+		ext.loopStart = 0
+		ext.usedUp = bound.words
+	} else if ext.onlyWaits(w, whole.Steps[whole.Len()].State) {
+		ext.Trace = whole
 	}
 }
 
 // cutAtRestingPlace shortens a tail that ends in a loop without a failure, so that it stops at the
 // loop's first state that the scenario calls a good place to stop ([engine.Ending.IsRestingPlace]).
-func (f *ExtendedRun) cutAtRestingPlace() {
-	if f.loopStart == 0 || f.declared.IsRestingPlace == nil || f.loopCausesFailure() {
+func (ext *ExtendedRun) cutAtRestingPlace() {
+	if ext.loopStart == 0 || ext.declared.IsRestingPlace == nil || ext.loopCausesFailure() {
 		return
 	}
-	for n := max(f.Own, f.loopStart-1); n <= f.Trace.Len(); n++ {
-		if f.declared.IsRestingPlace(f.Trace.Steps[n].State) {
-			f.Trace.Steps = f.Trace.Steps[: n+1 : n+1]
-			f.Schedule = f.Schedule[:n:n]
-			f.loopStart = 0
+	for n := max(ext.Own, ext.loopStart-1); n <= ext.Trace.Len(); n++ {
+		if ext.declared.IsRestingPlace(ext.Trace.Steps[n].State) {
+			ext.Trace.Steps = ext.Trace.Steps[: n+1 : n+1]
+			ext.Schedule = ext.Schedule[:n:n]
+			ext.loopStart = 0
 			return
 		}
 	}
 }
 
 // violatesLiveness reports whether a required liveness property is violated at the end of the trace.
-func (f *ExtendedRun) violatesLiveness() bool {
-	for i, r := range f.roles {
-		if r == progress && f.isViolated(f.Trace.Len(), i) {
+func (ext *ExtendedRun) violatesLiveness() bool {
+	for i, r := range ext.roles {
+		if r == progress && ext.isViolated(ext.Trace.Len(), i) {
 			return true
 		}
 	}
@@ -214,9 +214,9 @@ func (f *ExtendedRun) violatesLiveness() bool {
 }
 
 // loopCausesFailure reports whether each round of the final loop fails again.
-func (f *ExtendedRun) loopCausesFailure() bool {
-	for n := f.loopStart; n > 0 && n <= f.Trace.Len(); n++ {
-		if f.causesFailure(n) {
+func (ext *ExtendedRun) loopCausesFailure() bool {
+	for n := ext.loopStart; n > 0 && n <= ext.Trace.Len(); n++ {
+		if ext.causesFailure(n) {
 			return true
 		}
 	}
@@ -224,9 +224,9 @@ func (f *ExtendedRun) loopCausesFailure() bool {
 }
 
 // endsHarmlessly reports whether the system can stay where the tail ends, without a further failure.
-func (f *ExtendedRun) endsHarmlessly() bool {
-	if f.Stop == AtModelBound {
+func (ext *ExtendedRun) endsHarmlessly() bool {
+	if ext.Stop == AtModelBound {
 		return true // a bound of the model ends the run, so the system is not to blame
 	}
-	return f.isTailComplete() && !f.violatesLiveness() && !f.loopCausesFailure()
+	return ext.isTailComplete() && !ext.violatesLiveness() && !ext.loopCausesFailure()
 }

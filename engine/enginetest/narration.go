@@ -183,27 +183,27 @@ func diagramText(p walkthrough.Part) string {
 }
 
 // withWordsOf returns a copy that also allows the words of a text.
-func (on diagramVocabulary) withWordsOf(text string) diagramVocabulary {
-	on.shown = maps.Clone(on.shown)
-	addWords(on.shown, text)
-	return on
+func (d diagramVocabulary) withWordsOf(text string) diagramVocabulary {
+	d.shown = maps.Clone(d.shown)
+	addWords(d.shown, text)
+	return d
 }
 
 // mergedWith returns a copy that also allows the words of a later state of the chapter.
-func (on diagramVocabulary) mergedWith(later diagramVocabulary) diagramVocabulary {
-	on.shown = maps.Clone(on.shown)
-	on.names = maps.Clone(on.names)
-	maps.Copy(on.shown, later.shown)
-	maps.Copy(on.names, later.names)
-	on.all = later.all
-	return on
+func (d diagramVocabulary) mergedWith(later diagramVocabulary) diagramVocabulary {
+	d.shown = maps.Clone(d.shown)
+	d.names = maps.Clone(d.names)
+	maps.Copy(d.shown, later.shown)
+	maps.Copy(d.names, later.names)
+	d.all = later.all
+	return d
 }
 
 // hintAtCellsWith names the cells that have a value, such as " (it is in om1/applied)". It returns
 // "" if there are none, or too many.
-func (on diagramVocabulary) hintAtCellsWith(value string) string {
+func (d diagramVocabulary) hintAtCellsWith(value string) string {
 	var keys []string
-	for _, v := range on.all {
+	for _, v := range d.all {
 		if v.Value == value {
 			keys = append(keys, v.Key)
 		}

@@ -47,11 +47,11 @@ func (c *component) contains(n uint32) bool {
 }
 
 // findFairComponent returns the nearest strongly connected component in which a run can loop
-// without starving a fair event, or nil. Only components with a state whose index in g.order is
+// without starving a fair event, or nil. Only components with a state whose index in sub.order is
 // less than before count. It returns false if ctx ends first.
-func (g *subgraph) findFairComponent(ctx context.Context, before uint32) (*component, bool) {
+func (sub *subgraph) findFairComponent(ctx context.Context, before uint32) (*component, bool) {
 	var best *component
-	ok := g.forEachCycle(ctx, &before, func(c component, members []uint32) {
+	ok := sub.forEachCycle(ctx, &before, func(c component, members []uint32) {
 		if first := slices.Min(members); first < before && c.isFair(members) {
 			found := c // a copy, so that c escapes to the heap only if it is the best so far
 			before = first
@@ -59,28 +59,28 @@ func (g *subgraph) findFairComponent(ctx context.Context, before uint32) (*compo
 		}
 	})
 	if best != nil {
-		best.entry = g.order[before]
+		best.entry = sub.order[before]
 	}
 	return best, ok
 }
 
 // forEachCycle calls the given function for the strongly connected components that contain a cycle.
 // It may skip those with no member below *before, which the function may lower. Its argument
-// members holds indexes into g.order, and is valid only during the call. It returns false if ctx
+// members holds indexes into sub.order, and is valid only during the call. It returns false if ctx
 // ends first.
 //
 // Every cycle has an edge to the same or a lower index, so searches begin only at the targets of
 // such edges.
-func (g *subgraph) forEachCycle(ctx context.Context, before *uint32, each func(c component, members []uint32)) bool {
+func (sub *subgraph) forEachCycle(ctx context.Context, before *uint32, each func(c component, members []uint32)) bool {
 	var s *sccFinder
-	for word, roots := range g.backTargets {
+	for word, roots := range sub.backTargets {
 		for ; roots != 0; roots &= roots - 1 {
 			root := uint32(word*64 + bits.TrailingZeros64(roots))
 			if root >= *before {
 				return true
 			}
 			if s == nil {
-				s = &sccFinder{subgraph: g, rank: memory.Make[uint32](len(g.order)), lowest: noPosition}
+				s = &sccFinder{subgraph: sub, rank: memory.Make[uint32](len(sub.order)), lowest: noPosition}
 			}
 			if s.rank[root] == 0 && !s.searchFrom(ctx, root, each) {
 				return false

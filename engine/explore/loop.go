@@ -69,17 +69,17 @@ func (c *component) shortestPathTo(from uint32, wanted func(event int, to uint32
 
 // removeDisabledEvents deletes from the given set of fair events those that cannot happen in state
 // n.
-func (g *subgraph) removeDisabledEvents(n uint32, waiting map[int]bool) {
-	g.enabled = g.space.Enabled(int(n), g.enabled[:0])
-	for _, e := range g.fairEvents {
-		if waiting[e] && !slices.Contains(g.enabled, e) {
+func (sub *subgraph) removeDisabledEvents(n uint32, waiting map[int]bool) {
+	sub.enabled = sub.space.Enabled(int(n), sub.enabled[:0])
+	for _, e := range sub.fairEvents {
+		if waiting[e] && !slices.Contains(sub.enabled, e) {
 			delete(waiting, e)
 		}
 	}
 }
 
 // hasDisabledEvent reports whether any of the given fair events cannot happen in state n.
-func (g *subgraph) hasDisabledEvent(n uint32, waiting map[int]bool) bool {
-	g.enabled = g.space.Enabled(int(n), g.enabled[:0])
-	return slices.ContainsFunc(g.fairEvents, func(e int) bool { return waiting[e] && !slices.Contains(g.enabled, e) })
+func (sub *subgraph) hasDisabledEvent(n uint32, waiting map[int]bool) bool {
+	sub.enabled = sub.space.Enabled(int(n), sub.enabled[:0])
+	return slices.ContainsFunc(sub.fairEvents, func(e int) bool { return waiting[e] && !slices.Contains(sub.enabled, e) })
 }

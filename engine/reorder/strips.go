@@ -56,14 +56,14 @@ func triedMoments(f *analysis.ExtendedRun, step int) (first, last int) {
 // BehindRival tries moving the race's event to just after its rival, the event that it races with.
 // If the run then ends well, it returns the step to which the event was moved. It returns 0 if the
 // run does not end well, or if the rival is not in the run or lies beyond the steps that are tried.
-func (other Alternative) BehindRival(f *analysis.ExtendedRun) int {
-	if _, last := triedMoments(f, other.Step); other.RivalStep == 0 || other.RivalStep > last {
+func (a Alternative) BehindRival(f *analysis.ExtendedRun) int {
+	if _, last := triedMoments(f, a.Step); a.RivalStep == 0 || a.RivalStep > last {
 		return 0
 	}
-	if !stripsBetween(f, other.Step, other.RivalStep, other.RivalStep, []engine.Setup{f.Setup})[0].Helps() {
+	if !stripsBetween(f, a.Step, a.RivalStep, a.RivalStep, []engine.Setup{f.Setup})[0].Helps() {
 		return 0
 	}
-	return other.RivalStep
+	return a.RivalStep
 }
 
 // IsFixed reports whether the event of a step has been tried at all other moments of f, and can happen at none.

@@ -117,22 +117,22 @@ func newClassroom(p Plan, first int, reading *errgroup.Group) (*classroom, error
 
 // openSocket opens the socket of a page, and reads it in the background until the measurement ends. If f is nil, it
 // opens the presenter's socket.
-func (r *classroom) openSocket(ctx context.Context, visitor int, f *student) (*live.Conn, error) {
-	at := *r.server
-	at.Path = r.path + "/ws"
+func (room *classroom) openSocket(ctx context.Context, visitor int, f *student) (*live.Conn, error) {
+	at := *room.server
+	at.Path = room.path + "/ws"
 	at.RawQuery = "seen=1"
 	header := http.Header{}
 	if f == nil {
-		header.Set("Cookie", r.cookie)
+		header.Set("Cookie", room.cookie)
 	}
-	c, a, err := live.Dial(ctx, at.String(), visitorClient(r.server, r.presenterNumber+visitor), header)
+	c, a, err := live.Dial(ctx, at.String(), visitorClient(room.server, room.presenterNumber+visitor), header)
 	if a != nil && a.StatusCode == http.StatusServiceUnavailable {
 		return nil, ErrFull
 	}
 	if err != nil {
 		return nil, fmt.Errorf("nobody can enter a room: %w", err)
 	}
-	r.reading.Go(func() error {
+	room.reading.Go(func() error {
 		defer c.CloseNow()
 		begin := make([]byte, 1024)
 		var counted *presentedStep // the server sends a step again when its search has ended; count it once
@@ -142,18 +142,18 @@ func (r *classroom) openSocket(ctx context.Context, visitor int, f *student) (*l
 				return nil
 			}
 			if err != nil {
-				return fmt.Errorf("a follower of %s is out: %w", r.path, err)
+				return fmt.Errorf("a follower of %s is out: %w", room.path, err)
 			}
 			n, _ := io.ReadFull(message, begin)
 			rest, err := io.Copy(io.Discard, message)
-			now := r.currentStep.Load()
+			now := room.currentStep.Load()
 			isNewForStudent := err == nil && f != nil && now != counted
 			if isNewForStudent && bytes.Contains(begin[:n], now.mark) {
 				counted = now
 				f.delays = append(f.delays, time.Since(now.since))
 				f.bytes += int64(n) + rest
-				if r.waitingStudents.Add(-1) == 0 {
-					r.allReceived <- struct{}{}
+				if room.waitingStudents.Add(-1) == 0 {
+					room.allReceived <- struct{}{}
 				}
 			}
 		}
@@ -162,15 +162,15 @@ func (r *classroom) openSocket(ctx context.Context, visitor int, f *student) (*l
 }
 
 // presentUntil steps through the plan's addresses until the given time.
-func (r *classroom) presentUntil(ctx context.Context, p Plan, until time.Time) error {
-	c, err := r.openSocket(ctx, 0, nil)
+func (room *classroom) presentUntil(ctx context.Context, p Plan, until time.Time) error {
+	c, err := room.openSocket(ctx, 0, nil)
 	if err != nil {
 		return err
 	}
 	// On a busy machine, opening the socket can take all the time. There must still be a step to measure.
 	for revision := 1; revision == 1 || time.Now().Before(until); revision++ {
 		next := time.After(max(p.Every, minStepInterval))
-		if err := r.showStepAndWait(ctx, c, revision, p.Steps[revision%len(p.Steps)]); err != nil {
+		if err := room.showStepAndWait(ctx, c, revision, p.Steps[revision%len(p.Steps)]); err != nil {
 			return err
 		}
 		select {
@@ -184,20 +184,20 @@ func (r *classroom) presentUntil(ctx context.Context, p Plan, until time.Time) e
 
 // showStepAndWait sends an address as the presenter, and waits until every student has received
 // it.
-func (r *classroom) showStepAndWait(ctx context.Context, c *live.Conn, revision int, address string) error {
-	r.waitingStudents.Store(int64(len(r.students)))
-	r.currentStep.Store(&presentedStep{time.Now(), fmt.Appendf(nil, `"room":{"revision":%d}`, revision+1)})
+func (room *classroom) showStepAndWait(ctx context.Context, c *live.Conn, revision int, address string) error {
+	room.waitingStudents.Store(int64(len(room.students)))
+	room.currentStep.Store(&presentedStep{time.Now(), fmt.Appendf(nil, `"room":{"revision":%d}`, revision+1)})
 	if err := c.Write(ctx, live.Text, fmt.Appendf(nil, `{"room":{"seen":%d,"step":%q}}`, revision, address)); err != nil {
-		return fmt.Errorf("the presenter of %s is out: %w", r.path, err)
+		return fmt.Errorf("the presenter of %s is out: %w", room.path, err)
 	}
 	select {
-	case <-r.allReceived:
-		r.steps++
+	case <-room.allReceived:
+		room.steps++
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
 	case <-time.After(deliveryTimeout):
-		waiting := r.waitingStudents.Load()
-		return fmt.Errorf("after %v %d of %d followers of %s do not have a step", deliveryTimeout, waiting, len(r.students), r.path)
+		waiting := room.waitingStudents.Load()
+		return fmt.Errorf("after %v %d of %d followers of %s do not have a step", deliveryTimeout, waiting, len(room.students), room.path)
 	}
 }

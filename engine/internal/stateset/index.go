@@ -23,28 +23,28 @@ const (
 
 func newIndex(bits uint) index { return index{memory.Make[uint64](1 << bits), 64 - bits} }
 
-func (x *index) free() {
-	memory.Free(x.slots)
-	*x = index{}
+func (ix *index) free() {
+	memory.Free(ix.slots)
+	*ix = index{}
 }
 
-func (x *index) sizeInBytes() int64 { return int64(len(x.slots)) * 8 }
+func (ix *index) sizeInBytes() int64 { return int64(len(ix.slots)) * 8 }
 
 // firstSlot returns the slot at which probing for a hash begins.
-func (x *index) firstSlot(hash uint64) int { return int(hash >> x.shift) }
+func (ix *index) firstSlot(hash uint64) int { return int(hash >> ix.shift) }
 
 // nextSlot returns the slot after i, wrapping around at the end.
-func (x *index) nextSlot(i int) int { return (i + 1) & (len(x.slots) - 1) }
+func (ix *index) nextSlot(i int) int { return (i + 1) & (len(ix.slots) - 1) }
 
-func (x *index) loadSlot(i int) uint64 { return atomic.LoadUint64(&x.slots[i]) }
+func (ix *index) loadSlot(i int) uint64 { return atomic.LoadUint64(&ix.slots[i]) }
 
 // prefetch reads the slot at which the lookup of each hash in batch will begin, to bring it into the
 // processor's cache. sum has no meaning: the caller stores it to keep the reads from being optimized
 // away.
-func (x *index) prefetch(batch []Successor) (sum byte) {
+func (ix *index) prefetch(batch []Successor) (sum byte) {
 	// Local copies can stay in registers during the loop.
-	slots := x.slots
-	shift := x.shift & 63
+	slots := ix.slots
+	shift := ix.shift & 63
 	for i := range batch {
 		sum += byte(atomic.LoadUint64(&slots[batch[i].Hash>>shift]))
 	}
@@ -59,28 +59,28 @@ func decodeSlot(slot, hash uint64) (n int, same bool) {
 
 // findCandidate returns the position and the content of the first slot, from position i on, that is
 // empty or has the upper half of hash.
-func (x *index) findCandidate(i int, hash uint64) (at int, slot uint64) {
-	for slot = x.loadSlot(i); slot != 0 && slot>>32 != hash>>32; slot = x.loadSlot(i) {
-		i = x.nextSlot(i)
+func (ix *index) findCandidate(i int, hash uint64) (at int, slot uint64) {
+	for slot = ix.loadSlot(i); slot != 0 && slot>>32 != hash>>32; slot = ix.loadSlot(i) {
+		i = ix.nextSlot(i)
 	}
 	return i, slot
 }
 
 // put stores state number n, with the upper half of its hash, in the first empty slot from position
 // i on.
-func (x *index) put(i int, hash uint64, n int) {
-	for x.slots[i] != 0 {
-		i = x.nextSlot(i)
+func (ix *index) put(i int, hash uint64, n int) {
+	for ix.slots[i] != 0 {
+		i = ix.nextSlot(i)
 	}
-	storeSlot(&x.slots[i], hash&^(1<<32-1)|uint64(n+1))
+	storeSlot(&ix.slots[i], hash&^(1<<32-1)|uint64(n+1))
 }
 
 // needsGrowth reports whether an index with n entries must grow before it takes another one.
-func (x *index) needsGrowth(n int) bool { return (n+1)*3 > len(x.slots)*2 }
+func (ix *index) needsGrowth(n int) bool { return (n+1)*3 > len(ix.slots)*2 }
 
 // nextSizeBits returns the base-2 logarithm of the size to grow to.
-func (x *index) nextSizeBits() uint {
-	bits := 64 - x.shift
+func (ix *index) nextSizeBits() uint {
+	bits := 64 - ix.shift
 	if bits < largeIndexBits {
 		return bits + 2
 	}
@@ -89,10 +89,10 @@ func (x *index) nextSizeBits() uint {
 
 // grow returns a larger index with the same entries. It copies parts of the index in parallel if
 // the function together is not nil. The parts end at empty slots, so their entries cannot collide.
-func (x *index) grow(together func(work func(i, n int))) index {
-	y := newIndex(x.nextSizeBits())
+func (ix *index) grow(together func(work func(i, n int))) index {
+	y := newIndex(ix.nextSizeBits())
 	move := func(i, n int) {
-		y.copySlots(x, x.nextEmptySlot(i*len(x.slots)/n), x.nextEmptySlot((i+1)*len(x.slots)/n))
+		y.copySlots(ix, ix.nextEmptySlot(i*len(ix.slots)/n), ix.nextEmptySlot((i+1)*len(ix.slots)/n))
 	}
 	if together == nil {
 		move(0, 1)
@@ -103,18 +103,18 @@ func (x *index) grow(together func(work func(i, n int))) index {
 }
 
 // nextEmptySlot returns the position of the first empty slot from i on. It wraps around at the end,
-// but keeps counting, so the result may be len(x.slots) or more.
-func (x *index) nextEmptySlot(i int) int {
-	for x.slots[i&(len(x.slots)-1)] != 0 {
+// but keeps counting, so the result may be len(ix.slots) or more.
+func (ix *index) nextEmptySlot(i int) int {
+	for ix.slots[i&(len(ix.slots)-1)] != 0 {
 		i++
 	}
 	return i
 }
 
-// copySlots inserts into x the entries of the smaller index at the positions [from, to), which wrap
+// copySlots inserts into ix the entries of the smaller index at the positions [from, to), which wrap
 // around at its end. It collects the full slots first, because a mispredicted branch costs more
 // than a copy.
-func (x *index) copySlots(smaller *index, from, to int) {
+func (ix *index) copySlots(smaller *index, from, to int) {
 	var full [256]uint64
 	for ; from < to; from += len(full) {
 		n := 0
@@ -127,11 +127,11 @@ func (x *index) copySlots(smaller *index, from, to int) {
 			n += more
 		}
 		for _, slot := range full[:n] {
-			i := x.firstSlot(slot)
-			for x.slots[i] != 0 {
-				i = x.nextSlot(i)
+			i := ix.firstSlot(slot)
+			for ix.slots[i] != 0 {
+				i = ix.nextSlot(i)
 			}
-			x.slots[i] = slot
+			ix.slots[i] = slot
 		}
 	}
 }

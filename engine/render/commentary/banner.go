@@ -36,22 +36,22 @@ type Banner struct {
 
 // Banner returns all words above the diagram of the step. Without a verdict, as for an opened file, the run is
 // judged by its violations alone.
-func (n Commentary) Banner(drawn *diagram.Diagram) Banner {
+func (com Commentary) Banner(drawn *diagram.Diagram) Banner {
 	b := Banner{RemarkStep: -1}
-	s := n.scenario()
+	s := com.scenario()
 	switch {
-	case n.Verdict == nil:
-		b = n.plainBanner(drawn.Scene.Outlook)
-	case n.Result.Run().Status() == analysis.Unchecked:
-		b = n.describeUnchecked()
-		b.Text = n.Headline(drawn.Scene).Text
+	case com.Verdict == nil:
+		b = com.plainBanner(drawn.Scene.Outlook)
+	case com.Result.Run().Status() == analysis.Unchecked:
+		b = com.describeUnchecked()
+		b.Text = com.Headline(drawn.Scene).Text
 	default:
-		b.Headline = n.Headline(drawn.Scene)
+		b.Headline = com.Headline(drawn.Scene)
 	}
 	b.Text = sentences.Spell(s, b.Text)
 	b.Line = sentences.Spell(s, b.Line)
 	b.Diagram = drawn
-	if n.Step == 0 {
+	if com.Step == 0 {
 		b.Premise = s.Premise
 	}
 	return b
@@ -70,35 +70,35 @@ func (b Banner) String() string {
 }
 
 // Caption returns the event of a model's step in the words of the story.
-func (n Commentary) Caption() string { return n.caption(n.Step) }
+func (com Commentary) Caption() string { return com.caption(com.Step) }
 
-// Event is like [Commentary.Caption], but does not tell what the event leads to. It needs only n.Result.
-func (n Commentary) Event() string {
-	if n.Step == 0 {
-		return n.caption(0)
+// Event is like [Commentary.Caption], but does not tell what the event leads to. It needs only com.Result.
+func (com Commentary) Event() string {
+	if com.Step == 0 {
+		return com.caption(0)
 	}
-	return n.capitalize(n.extended().Headline(n.Step))
+	return com.capitalize(com.extended().Headline(com.Step))
 }
 
 // Capitalize prepares a clause for a page with [sentences.Spell]. It capitalizes the first letter, unless the
 // clause begins with the title of a component, such as "om2".
-func (n Commentary) Capitalize(clause string) string { return n.capitalize(clause) }
+func (com Commentary) Capitalize(clause string) string { return com.capitalize(clause) }
 
 // DescribeLaterFailure returns a sentence such as "This run fails later, at step 15." if a model's run first fails at
 // one of its own steps after the step shown. Otherwise it returns "".
-func (n Commentary) DescribeLaterFailure() string {
-	if f := n.extended(); f != nil && n.Step < f.Marks.Failure && f.Marks.Failure <= f.Own {
+func (com Commentary) DescribeLaterFailure() string {
+	if f := com.extended(); f != nil && com.Step < f.Marks.Failure && f.Marks.Failure <= f.Own {
 		return fmt.Sprintf("This run fails later, at step %d.", f.Marks.Failure)
 	}
 	return ""
 }
 
 // describeStart returns the headline of step 0 in a run of the given length.
-func (n Commentary) describeStart(length int) string {
-	if length == 0 && n.saved == nil && recording.Of(n.scenario()).Origin.CanBranch() {
+func (com Commentary) describeStart(length int) string {
+	if length == 0 && com.saved == nil && recording.Of(com.scenario()).Origin.CanBranch() {
 		return "Choose what happens first"
 	}
-	if name := recording.Of(n.scenario()).StartName; name != "" {
+	if name := recording.Of(com.scenario()).StartName; name != "" {
 		return sentences.Capitalize(name) + " in the file"
 	}
 	return "The start: nothing has happened yet"

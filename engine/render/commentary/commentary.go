@@ -36,28 +36,30 @@ func New(v *verdict.Verdict) Commentary {
 	return Commentary{Result: run, Verdict: v, Step: step, IsOwn: v.IsOwnRun}
 }
 
-// WithTimeline returns a copy of n with the timeline of its run, which the story needs.
-func (n Commentary) WithTimeline(run *timeline.Run) Commentary {
-	n.Timeline = run
-	return n
+// WithTimeline returns a copy of com with the timeline of its run, which the story needs.
+func (com Commentary) WithTimeline(run *timeline.Run) Commentary {
+	com.Timeline = run
+	return com
 }
 
-func (n Commentary) extended() *analysis.ExtendedRun { return n.Result.Extended }
-func (n Commentary) scenario() *engine.Scenario      { return n.Result.At.Scenario }
+func (com Commentary) extended() *analysis.ExtendedRun { return com.Result.Extended }
+func (com Commentary) scenario() *engine.Scenario      { return com.Result.At.Scenario }
 
 // lastStep returns the step at which the story ends.
-func (n Commentary) lastStep() int {
-	if n.IsOwn && n.saved == nil {
-		return n.extended().Own
+func (com Commentary) lastStep() int {
+	if com.IsOwn && com.saved == nil {
+		return com.extended().Own
 	}
-	return min(n.extended().Trace.Len(), address.MaxEvents)
+	return min(com.extended().Trace.Len(), address.MaxEvents)
 }
 
 // ownBox returns the box of the run's own versions.
-func (n Commentary) ownBox() verdict.Box { return n.Verdict.Own() }
+func (com Commentary) ownBox() verdict.Box { return com.Verdict.Own() }
 
 // premise splits the scenario's premise into what the nodes are for, and its last sentence, which says what must hold.
-func (n Commentary) premise() (purpose, guarantee string) { return splitPremise(n.scenario().Premise) }
+func (com Commentary) premise() (purpose, guarantee string) {
+	return splitPremise(com.scenario().Premise)
+}
 
 func splitPremise(text string) (purpose, guarantee string) {
 	if end := strings.LastIndex(text, ". "); end >= 0 {
@@ -68,8 +70,8 @@ func splitPremise(text string) (purpose, guarantee string) {
 
 // capitalize prepares a clause for a page with [sentences.Spell]. It capitalizes the first letter, unless the clause
 // begins with the title of a component, such as "om2".
-func (n Commentary) capitalize(clause string) string {
-	s := n.scenario()
+func (com Commentary) capitalize(clause string) string {
+	s := com.scenario()
 	clause = sentences.Spell(s, clause)
 	if slices.ContainsFunc(s.Components, func(c engine.Component) bool { return strings.HasPrefix(clause, s.TitleOf(c.Key)) }) {
 		return clause

@@ -13,18 +13,18 @@ const maxVariantEvents = 150
 
 // contrastVersions classifies what the patch has to do with a failure of the run. It also returns a sentence on that,
 // or "". isEverywhere means that the unpatched and the patched run both have the failure.
-func (n Commentary) contrastVersions(isEverywhere bool, patched *analysis.Result) (scope, string) {
-	if added, text := n.describeAddedFailure(patched); text != "" && !n.Verdict.IsMixed() {
+func (com Commentary) contrastVersions(isEverywhere bool, patched *analysis.Result) (scope, string) {
+	if added, text := com.describeAddedFailure(patched); text != "" && !com.Verdict.IsMixed() {
 		return added, text
 	}
 	ending := patched.RunEnding()
 	switch {
 	case isEverywhere:
 		return bothVersions, ""
-	case patched == n.Result || ending.Conclusion.Kind == analysis.RunFails || ending.Conclusion.Kind == analysis.TailFails:
+	case patched == com.Result || ending.Conclusion.Kind == analysis.RunFails || ending.Conclusion.Kind == analysis.TailFails:
 		return failsAnyway, ""
 	}
-	if missing := n.describeMissingPatches(); missing != "" {
+	if missing := com.describeMissingPatches(); missing != "" {
 		return lacksPatch, missing
 	}
 	return fixedByPatch, ""
@@ -35,19 +35,19 @@ func (n Commentary) contrastVersions(isEverywhere bool, patched *analysis.Result
 //
 // Such a failure is a regression, unless the model calls it another problem. These events may reach that problem only
 // with the patch, but the patch is not its cause.
-func (n Commentary) describeAddedFailure(patched *analysis.Result) (scope, string) {
+func (com Commentary) describeAddedFailure(patched *analysis.Result) (scope, string) {
 	added := patched.Contrast().Added
 	if added == nil || added.IsPartial {
 		return "", ""
 	}
 	if isOtherProblem(patched, added.Property, added.Step) {
-		return failsAnyway, "The patched run’s failure is not this bug: " + n.spell(added.Failure) + "."
+		return failsAnyway, "The patched run’s failure is not this bug: " + com.spell(added.Failure) + "."
 	}
-	if patched == n.Result && added.Step == n.FailureStep() && patched.Contrast().Shared == nil {
+	if patched == com.Result && added.Step == com.FailureStep() && patched.Contrast().Shared == nil {
 		// The story's row has named the failure.
 		return onlyPatched, "This happens only with the patch."
 	}
-	return onlyPatched, "Only with the patch: " + n.spell(added.Failure) + "."
+	return onlyPatched, "Only with the patch: " + com.spell(added.Failure) + "."
 }
 
 // isOtherProblem reports whether the violation of a property at a step has nothing to do with the report's bug.
@@ -60,12 +60,12 @@ func isOtherProblem(run *analysis.Result, property string, step int) bool {
 }
 
 // describeMissingPatches says which nodes of a partial upgrade still need the patch for this run to pass, or returns "".
-func (n Commentary) describeMissingPatches() string {
-	if n.extended().Own > maxVariantEvents || n.hasOtherVersion() {
+func (com Commentary) describeMissingPatches() string {
+	if com.extended().Own > maxVariantEvents || com.hasOtherVersion() {
 		// With another fix on some node, the patch may not be what is missing.
 		return ""
 	}
-	missing := n.Result.MissingPatches()
+	missing := com.Result.MissingPatches()
 	if missing == nil {
 		return ""
 	}
@@ -74,18 +74,18 @@ func (n Commentary) describeMissingPatches() string {
 	if len(missing) == 1 {
 		verb = " needs"
 	}
-	if n.extended().MayUpgrade() { // an upgrade during the run may have come too late
+	if com.extended().MayUpgrade() { // an upgrade during the run may have come too late
 		end = " the patch too, from the start."
 	}
-	return n.joinTitles(missing) + verb + end
+	return com.joinTitles(missing) + verb + end
 }
 
-func (n Commentary) joinTitles(components []string) string {
+func (com Commentary) joinTitles(components []string) string {
 	titles := make([]string, len(components))
 	for i, key := range components {
-		titles[i] = n.scenario().TitleOf(key)
+		titles[i] = com.scenario().TitleOf(key)
 	}
 	return sentences.JoinWithAnd(titles)
 }
 
-func (n Commentary) spell(clause string) string { return sentences.Spell(n.scenario(), clause) }
+func (com Commentary) spell(clause string) string { return sentences.Spell(com.scenario(), clause) }

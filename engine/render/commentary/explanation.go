@@ -45,51 +45,51 @@ const (
 func (e *explanation) isPatchOfHelp() bool { return e.scope == fixedByPatch || e.scope == lacksPatch }
 
 // explain returns the explanation to show at the step, or nil if the run has neither failed nor shown a fix yet.
-func (n Commentary) explain() *explanation {
-	f := n.extended()
-	switch isOver := n.Step == f.Trace.Len() || f.HasConverged(n.Step); {
-	case n.FailureStep() >= 0:
-		return n.explainFailure()
-	case isOver && n.showsFix() && !n.hasOtherVersion():
-		return &explanation{patchTitle: "What the patch did", patch: n.Result.Summarize(n.Step).Patch, hasDiff: true, failure: -1}
+func (com Commentary) explain() *explanation {
+	f := com.extended()
+	switch isOver := com.Step == f.Trace.Len() || f.HasConverged(com.Step); {
+	case com.FailureStep() >= 0:
+		return com.explainFailure()
+	case isOver && com.showsFix() && !com.hasOtherVersion():
+		return &explanation{patchTitle: "What the patch did", patch: com.Result.Summarize(com.Step).Patch, hasDiff: true, failure: -1}
 	}
-	return n.explainFollowUp()
+	return com.explainFollowUp()
 }
 
 // FailureStep returns the step of the failure that the story explains, or -1. That is the latest failure that the
 // timeline names up to the step shown. A preset may end just before its failure. From the preset's end on, that later
 // failure counts too if it is inevitable.
-func (n Commentary) FailureStep() int {
-	f := n.extended()
-	isDue := !n.IsOwn && n.Step >= n.presetEnd() && f.At(n.Step) == analysis.Decided
-	if f.Marks.Failure > n.Step && !isDue {
+func (com Commentary) FailureStep() int {
+	f := com.extended()
+	isDue := !com.IsOwn && com.Step >= com.presetEnd() && f.At(com.Step) == analysis.Decided
+	if f.Marks.Failure > com.Step && !isDue {
 		return -1
 	}
 	failure := f.Marks.Failure
-	for _, e := range n.Timeline.Events {
-		if e.Look() == "failure" && e.Step <= n.Step {
+	for _, e := range com.Timeline.Events {
+		if e.Look() == "failure" && e.Step <= com.Step {
 			failure = e.Step
 		}
 	}
 	return failure
 }
 
-func (n Commentary) explainFailure() *explanation {
-	s := n.Result.Summarize(n.FailureStep())
-	e := &explanation{why: s.Why, failure: s.Step, limit: limitLabel(n.scenario(), s.Limit)}
-	patched := n.Result.UnderRole(engine.SetupPatched)
-	if patched == nil || len(n.Verdict.Boxes) == 1 {
+func (com Commentary) explainFailure() *explanation {
+	s := com.Result.Summarize(com.FailureStep())
+	e := &explanation{why: s.Why, failure: s.Step, limit: limitLabel(com.scenario(), s.Limit)}
+	patched := com.Result.UnderRole(engine.SetupPatched)
+	if patched == nil || len(com.Verdict.Boxes) == 1 {
 		if s.IsOtherProblem {
 			e.scope = otherProblem
 			e.scopeText = notThisBug
 		}
 		return e
 	}
-	if !s.IsOtherProblem && !n.hasOtherVersion() { // another fix may already do what the sentence says the patch adds
+	if !s.IsOtherProblem && !com.hasOtherVersion() { // another fix may already do what the sentence says the patch adds
 		e.patchTitle = "The patch"
 		e.patch = s.Patch
 	}
-	e.scope, e.scopeText = n.contrastVersions(s.FailsUnpatched && s.FailsPatched, patched)
+	e.scope, e.scopeText = com.contrastVersions(s.FailsUnpatched && s.FailsPatched, patched)
 	if s.IsOtherProblem && e.scope != onlyPatched {
 		e.scope = otherProblem
 		e.scopeText = notThisBug
@@ -99,8 +99,8 @@ func (n Commentary) explainFailure() *explanation {
 }
 
 // hasOtherVersion reports whether a component runs neither the patch nor the unpatched code.
-func (n Commentary) hasOtherVersion() bool {
-	setup := n.extended().Setup
+func (com Commentary) hasOtherVersion() bool {
+	setup := com.extended().Setup
 	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
 	patched, _ := compare.WithRole(setup, engine.SetupPatched)
 	return slices.ContainsFunc(setup.Against(unpatched), func(a engine.Assignment) bool { return !patched.Is(a.Key, a.Choice) })
@@ -123,23 +123,23 @@ func limitLabel(s *engine.Scenario, preset string) string {
 // origin says where the run comes from. It gives the title of the run's preset, and says if the preset is not in the
 // ticket. It omits the title for the report's own run, and in any setup but the preset's own, where the title may be
 // false.
-func (n Commentary) origin() string { return n.originBy("ours") }
+func (com Commentary) origin() string { return com.originBy("ours") }
 
 // originBy is like origin, but says whose instead of "ours". In a text that a reader passes on, "ours" would seem
 // to mean that reader.
-func (n Commentary) originBy(whose string) (text string) {
-	s := n.scenario()
-	f := n.extended()
-	name, _ := n.Result.Preset()
+func (com Commentary) originBy(whose string) (text string) {
+	s := com.scenario()
+	f := com.extended()
+	name, _ := com.Result.Preset()
 	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == name })
-	if i < 0 || n.IsOwn {
+	if i < 0 || com.IsOwn {
 		return ""
 	}
 	preset := s.Presets[i]
 	if setup, _, _ := s.Preset(preset.Name); setup == f.Setup && !preset.IsReport() && preset.Title != "" {
-		text = n.capitalize(preset.Title) + ". "
+		text = com.capitalize(preset.Title) + ". "
 	}
-	if at := n.Result.At; at.Look.Continues != "" && at.Preset == "" {
+	if at := com.Result.At; at.Look.Continues != "" && at.Preset == "" {
 		text += "Some steps have changed places, as these versions require. "
 	}
 	if preset.Ours {

@@ -8,8 +8,8 @@ type Facts struct {
 	Looks, Texts                        []string
 }
 
-func (n Commentary) Facts() (f Facts) {
-	if e := n.explain(); e != nil {
+func (com Commentary) Facts() (f Facts) {
+	if e := com.explain(); e != nil {
 		f = Facts{
 			Scope:       string(e.scope),
 			ScopeText:   e.scopeText,
@@ -20,7 +20,7 @@ func (n Commentary) Facts() (f Facts) {
 			HasDiff:     e.hasDiff,
 		}
 	}
-	for _, r := range n.rows() {
+	for _, r := range com.rows() {
 		f.Steps = append(f.Steps, r.step)
 		f.Looks = append(f.Looks, r.look)
 		f.Texts = append(f.Texts, r.text)

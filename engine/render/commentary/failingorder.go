@@ -15,14 +15,14 @@ const otherRunText = "This run passes, but another one fails"
 
 // FailingOrder returns the address of a counterexample with the run's versions. ok is true only if those versions are
 // mixed or an alternative to the patch, they seem to cure this run, and a search has found another order that fails.
-func (n Commentary) FailingOrder() (failure address.Address, ok bool) {
-	return n.ownBox().Objection.At, n.ownBox().Objection.Kind == verdict.AnotherRunFails
+func (com Commentary) FailingOrder() (failure address.Address, ok bool) {
+	return com.ownBox().Objection.At, com.ownBox().Objection.Kind == verdict.AnotherRunFails
 }
 
 // OrderWarning returns the warning that the run's versions fail in another order.
 // It returns "" if there is no such order.
-func (n Commentary) OrderWarning() string {
-	if failure := n.describeFailingOrder(); failure != "" {
+func (com Commentary) OrderWarning() string {
+	if failure := com.describeFailingOrder(); failure != "" {
 		return otherRunText + ". " + failure
 	}
 	return ""
@@ -30,16 +30,16 @@ func (n Commentary) OrderWarning() string {
 
 // describeFailingOrder says how the run's versions fail in another order, or returns "". It puts that run's settings
 // into a sentence of their own, because a reader would take them for the reason, or look for them in the diagram.
-func (n Commentary) describeFailingOrder() string {
-	other := n.ownBox().Objection
+func (com Commentary) describeFailingOrder() string {
+	other := com.ownBox().Objection
 	if other.Kind != verdict.AnotherRunFails {
 		return ""
 	}
-	failure := n.capitalize(other.Risk) + "."
-	if reason := n.describeUnpatchedNodes(); reason != "" {
-		failure = reason + ", so " + n.spell(other.Risk) + "."
+	failure := com.capitalize(other.Risk) + "."
+	if reason := com.describeUnpatchedNodes(); reason != "" {
+		failure = reason + ", so " + com.spell(other.Risk) + "."
 	}
-	if other.At.Setup == n.Result.At.Setup {
+	if other.At.Setup == com.Result.At.Setup {
 		return failure
 	}
 	if other.Settings == "" {
@@ -51,12 +51,12 @@ func (n Commentary) describeFailingOrder() string {
 // describeUnpatchedNodes returns a clause such as "om1 is still unpatched" if the run has the patch on only some
 // nodes. That is why the other run fails, since it passes with the patch on all nodes. If a node has another fix, that
 // fix may be the reason, so the clause is "".
-func (n Commentary) describeUnpatchedNodes() string {
-	if n.hasOtherVersion() {
+func (com Commentary) describeUnpatchedNodes() string {
+	if com.hasOtherVersion() {
 		return ""
 	}
 	var nodes []string
-	for _, p := range compare.Patches(n.Result.At.Setup) {
+	for _, p := range compare.Patches(com.Result.At.Setup) {
 		if !p.IsOn && !slices.Contains(nodes, p.Switch.Component) {
 			nodes = append(nodes, p.Switch.Component)
 		}
@@ -65,7 +65,7 @@ func (n Commentary) describeUnpatchedNodes() string {
 	case 0:
 		return ""
 	case 1:
-		return n.joinTitles(nodes) + " is still unpatched"
+		return com.joinTitles(nodes) + " is still unpatched"
 	}
-	return n.joinTitles(nodes) + " are still unpatched"
+	return com.joinTitles(nodes) + " are still unpatched"
 }

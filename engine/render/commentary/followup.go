@@ -6,8 +6,8 @@ import (
 )
 
 // FollowUp returns the follow-up that all nodes have, if the run has ended well by the step.
-func (n Commentary) FollowUp() (column patch.Column, ok bool) {
-	grid, i, ok := n.finishedFollowUp()
+func (com Commentary) FollowUp() (column patch.Column, ok bool) {
+	grid, i, ok := com.finishedFollowUp()
 	if !ok {
 		return column, false
 	}
@@ -15,21 +15,21 @@ func (n Commentary) FollowUp() (column patch.Column, ok bool) {
 }
 
 // finishedFollowUp returns [Commentary.FollowUp] as a column of the grid.
-func (n Commentary) finishedFollowUp() (grid patch.Grid, column int, ok bool) {
-	f := n.extended()
-	if n.Step != f.Trace.Len() || !f.EndsWell() || !n.Verdict.GivesEndings {
+func (com Commentary) finishedFollowUp() (grid patch.Grid, column int, ok bool) {
+	f := com.extended()
+	if com.Step != f.Trace.Len() || !f.EndsWell() || !com.Verdict.GivesEndings {
 		return grid, 0, false
 	}
-	plan := patch.Of(n.scenario())
+	plan := patch.Of(com.scenario())
 	if column, ok = plan.FollowUpOf(f.Setup); ok {
-		grid = plan.Compare(n.Result.Searched)
+		grid = plan.Compare(com.Result.Searched)
 	}
 	return grid, column, ok
 }
 
 // explainFollowUp returns the explanation at the end of a run with a follow-up, or nil.
-func (n Commentary) explainFollowUp() *explanation {
-	grid, column, ok := n.finishedFollowUp()
+func (com Commentary) explainFollowUp() *explanation {
+	grid, column, ok := com.finishedFollowUp()
 	if !ok {
 		return nil
 	}
@@ -37,7 +37,7 @@ func (n Commentary) explainFollowUp() *explanation {
 }
 
 // IsStatedLimit reports whether the run's failure is a limit of the patch that the ticket states.
-func (n Commentary) IsStatedLimit() bool {
-	preset := n.Result.Summarize(n.extended().Marks.Failure).Limit
-	return preset != "" && answer.KindOfPreset(n.scenario().Answer, preset) == answer.Limit
+func (com Commentary) IsStatedLimit() bool {
+	preset := com.Result.Summarize(com.extended().Marks.Failure).Limit
+	return preset != "" && answer.KindOfPreset(com.scenario().Answer, preset) == answer.Limit
 }

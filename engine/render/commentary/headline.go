@@ -42,105 +42,105 @@ type Headline struct {
 }
 
 // Headline returns the headline of the step. drawn is the step's scene, whose Outlook may become the line below it.
-func (n Commentary) Headline(drawn scene.Scene) Headline {
-	f := n.extended()
-	step := n.Step
-	h := n.describeState(drawn.Outlook)
-	h.Text = n.caption(step)
-	h.Line = sentences.Spell(n.scenario(), h.Line)
-	h.IsDense = !n.IsOwn && f.Marks.Failure >= 0 && len(f.Now(f.Marks.Failure)) > maxLargeHeadline
+func (com Commentary) Headline(drawn scene.Scene) Headline {
+	f := com.extended()
+	step := com.Step
+	h := com.describeState(drawn.Outlook)
+	h.Text = com.caption(step)
+	h.Line = sentences.Spell(com.scenario(), h.Line)
+	h.IsDense = !com.IsOwn && f.Marks.Failure >= 0 && len(f.Now(f.Marks.Failure)) > maxLargeHeadline
 	leadWith := func(outcome, below string) {
 		h.Text = strings.TrimSuffix(outcome, ".")
 		h.Line = below
 		h.IsOutcome = true
 	}
 
-	switch box := n.ownBox(); {
-	case step == f.Trace.Len() && n.describeFailingOrder() != "":
+	switch box := com.ownBox(); {
+	case step == f.Trace.Len() && com.describeFailingOrder() != "":
 		h.Tone = fix.Warning
 		h.Mark = string(analysis.Warning)
-		leadWith(otherRunText, n.describeFailingOrder())
-	case n.isFinale():
+		leadWith(otherRunText, com.describeFailingOrder())
+	case com.isFinale():
 		h.Tone = tones[box.Sign]
 		h.Mark = string(box.Sign)
 		h.IsFinale = true
 		if f.HasConverged(step) {
 			h.Line = convergedText + "."
 		}
-		leadWith(n.describeAchievement(), h.Line)
-	case n.failsAt(step):
-		h.IsWin = n.IsOwn && n.saved == nil && n.reproduction() != ""
-		leadWith(h.Line, cmp.Or(n.reproduction(), n.Result.Summarize(step).Impact, h.Text+"."))
-	case f.At(step) == analysis.Failed && n.consequence() != "":
-		leadWith(n.consequence(), h.Line)
-	case f.At(step) == analysis.Failed && n.isAtEnd():
+		leadWith(com.describeAchievement(), h.Line)
+	case com.failsAt(step):
+		h.IsWin = com.IsOwn && com.saved == nil && com.reproduction() != ""
+		leadWith(h.Line, cmp.Or(com.reproduction(), com.Result.Summarize(step).Impact, h.Text+"."))
+	case f.At(step) == analysis.Failed && com.consequence() != "":
+		leadWith(com.consequence(), h.Line)
+	case f.At(step) == analysis.Failed && com.isAtEnd():
 		leadWith(h.Line, h.Text+".")
-	case n.announcesConvergence():
+	case com.announcesConvergence():
 		h.Tone = fix.Good
 		h.Mark = string(analysis.Good)
 		leadWith(convergedText, h.Text+".")
-	case n.IsOwn && n.isAtEnd() && f.HasConverged(step):
+	case com.IsOwn && com.isAtEnd() && f.HasConverged(step):
 		leadWith(convergedText, h.Text+".")
-	case n.IsOwn && n.isAtEnd() && f.Now(step) != "": // it has recovered, keeps a defect, or is stopped by a halt or a bound
+	case com.IsOwn && com.isAtEnd() && f.Now(step) != "": // it has recovered, keeps a defect, or is stopped by a halt or a bound
 		leadWith(h.Line, h.Text+".")
-	case n.isUncaptionedEffect(step):
-		h.Line = n.capitalize(cmp.Or(f.Trace.Steps[step].Reason, f.Headline(step))) + "."
+	case com.isUncaptionedEffect(step):
+		h.Line = com.capitalize(cmp.Or(f.Trace.Steps[step].Reason, f.Headline(step))) + "."
 	}
-	h.Note = n.patchNote()
+	h.Note = com.patchNote()
 	return h
 }
 
 // isFinale reports whether the run ends at the step, and its versions have prevented its failure.
-func (n Commentary) isFinale() bool {
-	if n.Step != n.extended().Trace.Len() || !n.showsFix() {
+func (com Commentary) isFinale() bool {
+	if com.Step != com.extended().Trace.Len() || !com.showsFix() {
 		return false
 	}
-	box := n.ownBox()
+	box := com.ownBox()
 	return box.Kind != verdict.Lucky && box.Objection.Kind != verdict.SearchPending
 }
 
 // announcesConvergence reports whether the headline says that the replicas have converged. It does so where they
 // converge, and again at the end.
-func (n Commentary) announcesConvergence() bool {
-	f := n.extended()
-	if !n.Verdict.GivesEndings {
+func (com Commentary) announcesConvergence() bool {
+	f := com.extended()
+	if !com.Verdict.GivesEndings {
 		return false // the boxes say that the run can still go either way
 	}
-	if f.Trace.KeyEvent(n.Step).Name != "" {
+	if f.Trace.KeyEvent(com.Step).Name != "" {
 		return false // a key event keeps its own caption
 	}
-	return f.HasConverged(n.Step) && (n.Step == f.Convergence() || n.isAtEnd())
+	return f.HasConverged(com.Step) && (com.Step == f.Convergence() || com.isAtEnd())
 }
 
 // showsFix reports whether the run's versions have taken effect, and have prevented the failure of the unpatched run.
-func (n Commentary) showsFix() bool {
-	c := n.ownBox().Conclusion
-	return n.extended().Marks.Acts >= 0 && (c.Kind == analysis.RunAvoidsBug || c.Achieved != "")
+func (com Commentary) showsFix() bool {
+	c := com.ownBox().Conclusion
+	return com.extended().Marks.Acts >= 0 && (c.Kind == analysis.RunAvoidsBug || c.Achieved != "")
 }
 
 // describeAchievement returns the headline of a run for which [Commentary.showsFix] is true. If the run's last event
 // has a caption and is the event that fails unpatched, such as a read, it returns that caption. Otherwise it returns
 // the conclusion of the run's box.
-func (n Commentary) describeAchievement() string {
-	f := n.extended()
-	last := n.extended().Trace.Len()
-	if other := n.Result.UnderRole(engine.SetupUnpatched); other != nil && f.Trace.KeyEvent(last).Caption != "" {
+func (com Commentary) describeAchievement() string {
+	f := com.extended()
+	last := com.extended().Trace.Len()
+	if other := com.Result.UnderRole(engine.SetupUnpatched); other != nil && f.Trace.KeyEvent(last).Caption != "" {
 		if failure := other.Extended.Marks.Failure; failure > 0 && other.Extended.Schedule[failure-1] == f.Schedule[last-1] {
-			return n.caption(last)
+			return com.caption(last)
 		}
 	}
-	return n.capitalize(n.ownBox().Conclusion.String())
+	return com.capitalize(com.ownBox().Conclusion.String())
 }
 
 // hasUnprovenFault reports whether a reader has caused a fault, and the run's own box has no ✓.
-func (n Commentary) hasUnprovenFault() bool {
-	return n.IsOwn && n.hasFault() && n.ownBox().Sign != analysis.Good
+func (com Commentary) hasUnprovenFault() bool {
+	return com.IsOwn && com.hasFault() && com.ownBox().Sign != analysis.Good
 }
 
 // hasFault reports whether a fault has happened by the step.
-func (n Commentary) hasFault() bool {
-	t := n.extended().Trace
-	for step := 1; step <= n.Step; step++ {
+func (com Commentary) hasFault() bool {
+	t := com.extended().Trace
+	for step := 1; step <= com.Step; step++ {
 		if t.Steps[step].Happened() && t.Event(step).Sign == engine.Fault {
 			return true
 		}
@@ -149,62 +149,62 @@ func (n Commentary) hasFault() bool {
 }
 
 // failsAt reports whether a failure begins at a step.
-func (n Commentary) failsAt(step int) bool {
-	f := n.extended()
-	return f.At(step) == analysis.Failed && (n.hasFlag(analysis.FlagFailure, step) || f.At(step-1) != analysis.Failed)
+func (com Commentary) failsAt(step int) bool {
+	f := com.extended()
+	return f.At(step) == analysis.Failed && (com.hasFlag(analysis.FlagFailure, step) || f.At(step-1) != analysis.Failed)
 }
 
 // isAtEnd reports whether the step is the last step of the run's preset, where the preset's plain link opens, or the
 // last step of the tail. For a reader's own run, see endsOwnRun.
-func (n Commentary) isAtEnd() bool {
-	if n.IsOwn {
-		return n.endsOwnRun()
+func (com Commentary) isAtEnd() bool {
+	if com.IsOwn {
+		return com.endsOwnRun()
 	}
-	return n.Step == n.extended().Trace.Len() || n.Step == n.presetEnd()
+	return com.Step == com.extended().Trace.Len() || com.Step == com.presetEnd()
 }
 
 // endsOwnRun reports whether nothing follows the step in a reader's own run: no tail, no counterexample, and no end of
 // a fault. The step's event must be fair: after a fault or a request, the reader wants to see what that event has done.
-func (n Commentary) endsOwnRun() bool {
-	t := n.extended().Trace
-	if n.Step == 0 || n.Step < t.Len() || !t.Event(n.Step).Fair {
+func (com Commentary) endsOwnRun() bool {
+	t := com.extended().Trace
+	if com.Step == 0 || com.Step < t.Len() || !t.Event(com.Step).Fair {
 		return false
 	}
-	awaitsOutlook := !n.Verdict.GivesEndings && n.ownBox().IsPending
-	if n.Verdict.Counterexample != nil || awaitsOutlook {
+	awaitsOutlook := !com.Verdict.GivesEndings && com.ownBox().IsPending
+	if com.Verdict.Counterexample != nil || awaitsOutlook {
 		return false
 	}
-	possible, _ := t.Next(n.Step)
+	possible, _ := t.Next(com.Step)
 	return !slices.ContainsFunc(possible, func(c engine.Choice) bool { return analysis.IsRemedy(c.Event) })
 }
 
 // presetEnd returns the last step of the run's preset. If the run has no preset, it returns the last step of the tail.
-func (n Commentary) presetEnd() int {
-	if preset, lastStep := n.Result.Preset(); preset != "" {
+func (com Commentary) presetEnd() int {
+	if preset, lastStep := com.Result.Preset(); preset != "" {
 		return lastStep
 	}
-	return n.extended().Trace.Len()
+	return com.extended().Trace.Len()
 }
 
 // caption describes the event of a step. It prefers the model's caption for a key event to the event's usual sentence.
-func (n Commentary) caption(step int) string {
-	f := n.extended()
+func (com Commentary) caption(step int) string {
+	f := com.extended()
 	switch {
 	case step == 0:
-		return n.describeStart(f.Own)
-	case n.isUncaptionedEffect(step):
-		return n.capitalize(f.ActsLine())
+		return com.describeStart(f.Own)
+	case com.isUncaptionedEffect(step):
+		return com.capitalize(f.ActsLine())
 	}
 	caption := cmp.Or(f.Trace.KeyEvent(step).Caption, f.Headline(step))
-	if n.isRetry(step) {
+	if com.isRetry(step) {
 		caption = "on the retry, " + caption
 	}
-	return n.capitalize(caption)
+	return com.capitalize(caption)
 }
 
 // isRetry reports whether a request succeeds at a step, after it was refused the last time.
-func (n Commentary) isRetry(step int) bool {
-	t := n.extended().Trace
+func (com Commentary) isRetry(step int) bool {
+	t := com.extended().Trace
 	if !t.Steps[step].Happened() || !carry.IsRequest(t.Event(step)) {
 		return false
 	}
@@ -218,28 +218,28 @@ func (n Commentary) isRetry(step int) bool {
 
 // isUncaptionedEffect reports whether the version takes effect at a step whose usual caption would not say so. That
 // is an [analysis.Well] step with a routine event, rather than a key event, before the end of the tail.
-func (n Commentary) isUncaptionedEffect(step int) bool {
-	f := n.extended()
+func (com Commentary) isUncaptionedEffect(step int) bool {
+	f := com.extended()
 	if step != f.Marks.Acts || f.At(step) != analysis.Well {
 		return false
 	}
-	isRoutine := n.Timeline.HasRoutine && f.Trace.KeyEvent(step).Name == ""
+	isRoutine := com.Timeline.HasRoutine && f.Trace.KeyEvent(step).Name == ""
 	return isRoutine && step < f.Trace.Len() // the last step tells how the run ends
 }
 
 // describeRespite returns the line for a step between a recovery and a second failure that ends the run, or "". It
 // tells both. The recovery alone would look like a cure of that failure, and the coming failure alone would hide that
 // a remedy has worked.
-func (n Commentary) describeRespite() string {
-	f := n.extended()
+func (com Commentary) describeRespite() string {
+	f := com.extended()
 	last := f.Trace.Len()
-	hasRecovered := 0 <= f.Marks.Healed && f.Marks.Healed <= n.Step && f.At(n.Step) != analysis.Failed
+	hasRecovered := 0 <= f.Marks.Healed && f.Marks.Healed <= com.Step && f.At(com.Step) != analysis.Failed
 	if !hasRecovered || f.At(last) != analysis.Failed {
 		return ""
 	}
 	var recovery, failure string
 	for _, flag := range f.Flags() {
-		if flag.Kind == analysis.FlagHealed && flag.Step <= n.Step {
+		if flag.Kind == analysis.FlagHealed && flag.Step <= com.Step {
 			recovery = flag.Note
 		} else if flag.Kind == analysis.FlagFailure && flag.Step == last {
 			failure = flag.Note
@@ -253,17 +253,17 @@ func (n Commentary) describeRespite() string {
 
 // describeState returns a headline without Text. Its Line says what is true at the step, or else how the replicas
 // compare.
-func (n Commentary) describeState(outlook string) Headline {
-	f := n.extended()
-	step := n.Step
+func (com Commentary) describeState(outlook string) Headline {
+	f := com.extended()
+	step := com.Step
 	sign := f.Sign(step)
 	now := f.At(step)
-	if line := n.describeRespite(); line != "" {
+	if line := com.describeRespite(); line != "" {
 		return Headline{Line: line, Tone: fix.Warning, Mark: "↺"}
 	}
 	h := Headline{Line: f.Now(step), Tone: tones[sign], Mark: string(sign)}
 	switch {
-	case sign == analysis.Good && !n.Verdict.GivesEndings, now == analysis.Decided && h.Line == "": // the boxes say what follows
+	case sign == analysis.Good && !com.Verdict.GivesEndings, now == analysis.Decided && h.Line == "": // the boxes say what follows
 		h.Tone = ""
 		h.Mark = ""
 	case now == analysis.Decided && f.Marks.Failure < 0: // a later event from outside averts the failure
@@ -281,7 +281,7 @@ func (n Commentary) describeState(outlook string) Headline {
 	if now == analysis.Decided && !f.Trace.ComparesReplicas() { // "no property is violated" would hide the coming failure
 		return Headline{Line: f.Line(step)}
 	}
-	band := n.band()
+	band := com.band()
 	var differ bool
 	h.Line, differ = band.Agreement(step, outlook)
 	h.Line = strings.TrimSpace(strings.TrimPrefix(h.Line, noViolationText))
@@ -292,10 +292,10 @@ func (n Commentary) describeState(outlook string) Headline {
 	case differ:
 		h.Tone = ""
 		h.Mark = band.DifferenceMark(step)
-	case f.HasConverged(step) && n.Verdict.GivesEndings:
+	case f.HasConverged(step) && com.Verdict.GivesEndings:
 		h.Tone = fix.Good
 		h.Mark = string(analysis.Good)
-	case sign == analysis.Good && n.hasUnprovenFault(): // the line may say that a node is down
+	case sign == analysis.Good && com.hasUnprovenFault(): // the line may say that a node is down
 		h.Tone = ""
 		h.Mark = ""
 	case outlook != "" && !f.HasConverged(step):

@@ -24,37 +24,39 @@ func (note PatchNote) String() string {
 }
 
 // judgePatch returns what the report's patch does, as far as the run's source knows the searches.
-func (n Commentary) judgePatch() patch.Result { return patch.Of(n.scenario()).Judge(n.Result.Searched) }
+func (com Commentary) judgePatch() patch.Result {
+	return patch.Of(com.scenario()).Judge(com.Result.Searched)
+}
 
 // patchNote returns the note of the step. The end of a patched run says why the patch is not green, if it is amber or
 // red. With a follow-up, it names what that leaves. Otherwise a run with a ✓ names the failure that belongs to its settings, from the step of the unpatched failure on.
-func (n Commentary) patchNote() PatchNote {
-	if grid, column, ok := n.finishedFollowUp(); ok {
+func (com Commentary) patchNote() PatchNote {
+	if grid, column, ok := com.finishedFollowUp(); ok {
 		return PatchNote{Hint: grid.Remaining(column)}
 	}
-	if n.isFinale() && !n.hasOtherVersion() {
-		result := n.judgePatch()
+	if com.isFinale() && !com.hasOtherVersion() {
+		result := com.judgePatch()
 		if warning := result.Warning(); warning != "" {
 			return PatchNote{patch.Hint{Condition: inOtherRuns + ",", Rest: warning}, result.Tone()}
 		}
 	}
-	isPastFailure := n.ownBox().Sign == analysis.Good && n.Step >= n.Verdict.Boxes[0].Step
-	if isPastFailure || n.isFinale() {
-		return n.nearestFailure()
+	isPastFailure := com.ownBox().Sign == analysis.Good && com.Step >= com.Verdict.Boxes[0].Step
+	if isPastFailure || com.isFinale() {
+		return com.nearestFailure()
 	}
 	return PatchNote{}
 }
 
 // nearestFailure returns the note of [patch.Plan.Nearest], if the boxes show ✕ unpatched and ✓ patched.
-func (n Commentary) nearestFailure() (note PatchNote) {
-	if len(n.Verdict.Boxes) < 2 || n.hasOtherVersion() {
+func (com Commentary) nearestFailure() (note PatchNote) {
+	if len(com.Verdict.Boxes) < 2 || com.hasOtherVersion() {
 		return note
 	}
-	unpatched, patched := n.Verdict.Boxes[0], n.Verdict.Boxes[1]
+	unpatched, patched := com.Verdict.Boxes[0], com.Verdict.Boxes[1]
 	if unpatched.Sign != analysis.Bad || patched.Sign != analysis.Good || unpatched.Outlook != nil {
 		return note
 	}
 	property := unpatched.Of.Summarize(unpatched.Step).Property
-	note.Hint = patch.Of(n.scenario()).Nearest(n.Result.At.Setup, property, n.Result.Searched)
+	note.Hint = patch.Of(com.scenario()).Nearest(com.Result.At.Setup, property, com.Result.Searched)
 	return note
 }

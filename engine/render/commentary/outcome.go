@@ -30,32 +30,32 @@ type Outcome struct {
 }
 
 // Outcomes returns an outcome for each box of the verdict.
-func (n Commentary) Outcomes() []Outcome { return n.outcomesFrom("here") }
+func (com Commentary) Outcomes() []Outcome { return com.outcomesFrom("here") }
 
 // Outcome returns the outcome in the run's own versions.
-func (n Commentary) Outcome() Outcome { return outcomeOf(n.ownBox(), "here") }
+func (com Commentary) Outcome() Outcome { return outcomeOf(com.ownBox(), "here") }
 
 // EndingUnder returns how the run ends with the versions of a setup, without a title. The result may be pending, as
-// [verdict.Verdict.EndingUnder] explains, unless one of n's boxes has it.
-func (n Commentary) EndingUnder(setup engine.Setup) Outcome {
-	i := slices.IndexFunc(n.Verdict.Boxes, func(b verdict.Box) bool { return b.Setup == setup })
-	if i >= 0 && n.Verdict.GivesEndings {
-		return untitledOutcome(n.Verdict.Boxes[i], "here")
+// [verdict.Verdict.EndingUnder] explains, unless one of com's boxes has it.
+func (com Commentary) EndingUnder(setup engine.Setup) Outcome {
+	i := slices.IndexFunc(com.Verdict.Boxes, func(b verdict.Box) bool { return b.Setup == setup })
+	if i >= 0 && com.Verdict.GivesEndings {
+		return untitledOutcome(com.Verdict.Boxes[i], "here")
 	}
-	return untitledOutcome(n.Verdict.EndingUnder(setup), "here")
+	return untitledOutcome(com.Verdict.EndingUnder(setup), "here")
 }
 
 // End is like [Commentary.Outcome], but its label begins with what is true of this run at its last step. A wrong answer
 // stays wrong, but replicas that have diverged may agree again.
-func (n Commentary) End() Outcome {
-	o := n.Outcome()
-	if o.Kind == verdict.Passes && n.ownBox().Conclusion.Caveat == analysis.VersionRejected {
+func (com Commentary) End() Outcome {
+	o := com.Outcome()
+	if o.Kind == verdict.Passes && com.ownBox().Conclusion.Caveat == analysis.VersionRejected {
 		o.Label = "passes, but is rejected" // two runs are shown without the titles of their boxes
 	}
-	if o.Sign == analysis.Bad && recoversFromDivergence(n.extended()) {
+	if o.Sign == analysis.Bad && recoversFromDivergence(com.extended()) {
 		o.Label = verdict.RecoversLabel
 	}
-	if box := n.ownBox(); box.Conclusion.IsOtherProblem && box.Outlook == nil {
+	if box := com.ownBox(); box.Conclusion.IsOtherProblem && box.Outlook == nil {
 		o.Label += " (not this bug)" // beside a run with the bug, the version would seem to have caused it
 	}
 	return o
@@ -77,9 +77,9 @@ func recoversFromDivergence(f *analysis.ExtendedRun) bool {
 }
 
 // outcomesFrom is like Outcomes. from ends the label of an outlook, as in "can fail from here".
-func (n Commentary) outcomesFrom(from string) []Outcome {
-	all := make([]Outcome, len(n.Verdict.Boxes))
-	for i, box := range n.Verdict.Boxes {
+func (com Commentary) outcomesFrom(from string) []Outcome {
+	all := make([]Outcome, len(com.Verdict.Boxes))
+	for i, box := range com.Verdict.Boxes {
 		all[i] = outcomeOf(box, from)
 	}
 	return all

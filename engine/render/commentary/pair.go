@@ -13,24 +13,24 @@ import (
 	"interleave/engine/verdict"
 )
 
-// PairBanner returns the banner above two compared runs, of which n is the first. names has a name for each run, such
+// PairBanner returns the banner above two compared runs, of which com is the first. names has a name for each run, such
 // as "Unpatched". d is their first difference, or nil. For runs of a model, see [Commentary.headPair].
-func (n Commentary) PairBanner(second Commentary, names [2]string, d *compare.Difference) Banner {
+func (com Commentary) PairBanner(second Commentary, names [2]string, d *compare.Difference) Banner {
 	b := Banner{RemarkStep: -1}
-	isModel := n.extended() != nil
-	if d != nil && d.Step != max(n.Step, second.Step) {
+	isModel := com.extended() != nil
+	if d != nil && d.Step != max(com.Step, second.Step) {
 		b.RemarkStep = d.Step
 	}
 	if isModel {
-		b.Text, b.Captions = n.headPair(second, names)
+		b.Text, b.Captions = com.headPair(second, names)
 	} else {
-		b.Text = n.numberedEvent()
+		b.Text = com.numberedEvent()
 	}
 	switch {
-	case n.Result.At.Setup == second.Result.At.Setup:
+	case com.Result.At.Setup == second.Result.At.Setup:
 		b.Line = sentences.OneVersion
 		b.Remark = sentences.GiveAnother
-	case d == nil && len(n.Result.At.Schedule) == 0:
+	case d == nil && len(com.Result.At.Schedule) == 0:
 		b.Line = sentences.NothingWrong
 		b.Remark = sentences.Choose
 		if isModel { // its nodes have no buttons in a comparison
@@ -44,12 +44,12 @@ func (n Commentary) PairBanner(second Commentary, names [2]string, d *compare.Di
 			b.Remark = fmt.Sprint("The runs first differ at step ", d.Step)
 		}
 	default:
-		b.Line = n.DescribeDifference(*d, names[1])
+		b.Line = com.DescribeDifference(*d, names[1])
 		if b.RemarkStep >= 0 {
 			b.Remark = sentences.SeeAt(d.Step)
 		}
 	}
-	if isModel && differByThePatch(n.Result.At.Setup, second.Result.At.Setup) {
+	if isModel && differByThePatch(com.Result.At.Setup, second.Result.At.Setup) {
 		b.Note = second.nearestFailure() // at every step, like the ✓ in the title that it qualifies
 	}
 	return b
@@ -57,14 +57,14 @@ func (n Commentary) PairBanner(second Commentary, names [2]string, d *compare.Di
 
 // headPair returns the headline of two runs of a model, and their captions unless it is the caption of both. Otherwise
 // the headline is the caption that matters more, after the name of its run. At the last step it gives both results.
-func (n Commentary) headPair(second Commentary, names [2]string) (string, [2]string) {
-	captions := n.captionPair(second)
-	step := max(n.Step, second.Step)
+func (com Commentary) headPair(second Commentary, names [2]string) (string, [2]string) {
+	captions := com.captionPair(second)
+	step := max(com.Step, second.Step)
 	if step == 0 {
 		return captions[0], [2]string{}
 	}
-	if step == max(n.extended().Trace.Len(), second.extended().Trace.Len()) {
-		a, b := n.End(), second.End()
+	if step == max(com.extended().Trace.Len(), second.extended().Trace.Len()) {
+		a, b := com.End(), second.End()
 		if a.Label != b.Label && a.Kind != verdict.Pending && b.Kind != verdict.Pending {
 			return names[0] + ": " + a.Label + ". " + names[1] + ": " + b.Label, captions
 		}
@@ -72,7 +72,7 @@ func (n Commentary) headPair(second Commentary, names [2]string) (string, [2]str
 	if captions[0] == captions[1] {
 		return captions[0], [2]string{}
 	}
-	if n.weightAt(step) > second.weightAt(step) {
+	if com.weightAt(step) > second.weightAt(step) {
 		return names[0] + ": " + captions[0], captions
 	}
 	return names[1] + ": " + captions[1], captions
@@ -90,11 +90,11 @@ const (
 	fails
 )
 
-func (n Commentary) weightAt(step int) weight {
-	switch f := n.extended(); {
-	case n.Step < step:
+func (com Commentary) weightAt(step int) weight {
+	switch f := com.extended(); {
+	case com.Step < step:
 		return hasEnded
-	case n.failsAt(step):
+	case com.failsAt(step):
 		return fails
 	case step == f.Marks.Acts:
 		return patchActs
@@ -113,10 +113,10 @@ func differByThePatch(a, b engine.Setup) bool {
 
 // captionPair returns the captions of both runs at the later of their two steps. If the tail of a run has ended
 // before that step, its caption says why the tail ended.
-func (n Commentary) captionPair(second Commentary) (captions [2]string) {
-	for i, run := range []Commentary{n, second} {
+func (com Commentary) captionPair(second Commentary) (captions [2]string) {
+	for i, run := range []Commentary{com, second} {
 		switch f := run.extended(); {
-		case run.Step < max(n.Step, second.Step):
+		case run.Step < max(com.Step, second.Step):
 			captions[i] = f.StopLine()
 		case run.Step > 0 && run.failsAt(run.Step) && f.Trace.KeyEvent(run.Step).Name == "":
 			// The story lists the failure here, not the event.
@@ -130,9 +130,9 @@ func (n Commentary) captionPair(second Commentary) (captions [2]string) {
 
 // DescribeDifference returns a difference between two runs of an opened file as "value: old → new". second names
 // the run that has the new value.
-func (n Commentary) DescribeDifference(d compare.Difference, second string) string {
+func (com Commentary) DescribeDifference(d compare.Difference, second string) string {
 	if d.Missed != "" {
-		return d.Says(n.scenario(), second)
+		return d.Says(com.scenario(), second)
 	}
 	value := func(c engine.Cell) string {
 		if c.Key == "" || c.Said() == "–" {
@@ -141,17 +141,17 @@ func (n Commentary) DescribeDifference(d compare.Difference, second string) stri
 		return c.Said()
 	}
 	component, _, _ := strings.Cut(d.Key, "/")
-	return fmt.Sprintf("%s, %s · %s: %s → %s.", second, n.scenario().TitleOf(component), cmp.Or(d.B.Label, d.A.Label), value(d.A), value(d.B))
+	return fmt.Sprintf("%s, %s · %s: %s → %s.", second, com.scenario().TitleOf(component), cmp.Or(d.B.Label, d.A.Label), value(d.A), value(d.B))
 }
 
 // Status returns the few words above one of two compared diagrams, such as "a latent defect". They may be "". Only
-// n.Result and n.Step need to be set.
-func (n Commentary) Status() (fix.Tone, string) {
-	f := n.extended()
+// com.Result and com.Step need to be set.
+func (com Commentary) Status() (fix.Tone, string) {
+	f := com.extended()
 	if f != nil {
-		return tones[f.Sign(n.Step)], describeStatus(f, n.Step)
+		return tones[f.Sign(com.Step)], describeStatus(f, com.Step)
 	}
-	if first := n.firstViolation(); first >= 0 {
+	if first := com.firstViolation(); first >= 0 {
 		return fix.Bad, fmt.Sprint("violation at step ", first)
 	}
 	return "", ""

@@ -18,33 +18,33 @@ func NewPlain(result *analysis.Result) Commentary {
 }
 
 // plainBanner returns the banner of a run without a verdict. It uses only the violations, and does not look ahead.
-func (n Commentary) plainBanner(outlook string) Banner {
-	r := n.Result.Run()
-	b := n.describeUnchecked()
+func (com Commentary) plainBanner(outlook string) Banner {
+	r := com.Result.Run()
+	b := com.describeUnchecked()
 	switch {
-	case recording.Of(n.scenario()).Origin == recording.OriginGraph:
-		b = n.describeGraphState()
+	case recording.Of(com.scenario()).Origin == recording.OriginGraph:
+		b = com.describeGraphState()
 	case r.Status() != analysis.Unchecked:
-		b = n.describeViolations(outlook)
+		b = com.describeViolations(outlook)
 	}
-	if name := n.undefinedProperty(); name != "" && b.Remark == "" {
+	if name := com.undefinedProperty(); name != "" && b.Remark == "" {
 		b.Remark = "No opened module defines " + name + "."
 	}
-	if step := r.Trace.Steps[n.Step]; !step.Happened() {
+	if step := r.Trace.Steps[com.Step]; !step.Happened() {
 		b.Skipped = "It cannot happen here: " + step.Reason + "."
 	}
-	b.Text = n.numberedEvent()
+	b.Text = com.numberedEvent()
 	return b
 }
 
 // numberedEvent returns the event of the step, with the step's number. For a trace or a log, it adds the number that
 // the event has in that file.
-func (n Commentary) numberedEvent() string {
-	s := n.scenario()
-	t := n.Result.Run().Trace
-	step := n.Step
+func (com Commentary) numberedEvent() string {
+	s := com.scenario()
+	t := com.Result.Run().Trace
+	step := com.Step
 	if step == 0 {
-		return n.describeStart(t.Len())
+		return com.describeStart(t.Len())
 	}
 	event := t.Words(step).Sentence
 	switch {
@@ -58,44 +58,44 @@ func (n Commentary) numberedEvent() string {
 	return strings.TrimSuffix(event, ".")
 }
 
-func (n Commentary) describeUnchecked() Banner {
-	return Banner{Headline: Headline{Line: n.scenario().Title}, Remark: "There are no properties to check.", RemarkStep: -1}
+func (com Commentary) describeUnchecked() Banner {
+	return Banner{Headline: Headline{Line: com.scenario().Title}, Remark: "There are no properties to check.", RemarkStep: -1}
 }
 
 // describeViolations returns a banner whose line says what the step violates, or else how the replicas compare. Its
 // remark says whether the run has a violation at another step.
-func (n Commentary) describeViolations(outlook string) Banner {
+func (com Commentary) describeViolations(outlook string) Banner {
 	b := Banner{RemarkStep: -1}
-	r := n.Result.Run()
-	first := n.firstViolation()
-	line, differ := n.Timeline.Band(n.Step).Agreement(n.Step, outlook)
+	r := com.Result.Run()
+	first := com.firstViolation()
+	line, differ := com.Timeline.Band(com.Step).Agreement(com.Step, outlook)
 	b.Headline = markedLine(fix.Good, line)
 	if differ {
 		b.Tone = fix.Warning
 		b.Mark = "≠"
 	}
-	if first != n.Step {
+	if first != com.Step {
 		b.RemarkStep = first
 	}
-	switch v, isViolated := r.ViolationAt(n.Step); {
+	switch v, isViolated := r.ViolationAt(com.Step); {
 	case isViolated:
-		reason := n.withoutLongFormula(v.Reason)
+		reason := com.withoutLongFormula(v.Reason)
 		b.Headline = markedLine(fix.Bad, sentences.Headline(reason, v.Title))
-		if first < n.Step {
+		if first < com.Step {
 			b.Remark = sentences.FirstViolatedAt(first)
 		}
-	case first > n.Step:
-		b.Remark = n.describeLaterViolation(first)
+	case first > com.Step:
+		b.Remark = com.describeLaterViolation(first)
 		if !differ {
 			b.Tone = "" // a run that is going to fail does not look green
 		}
-		if begin, _ := n.Timeline.Loop(); 0 < begin && begin <= n.Step {
+		if begin, _ := com.Timeline.Loop(); 0 < begin && begin <= com.Step {
 			b.Headline = markedLine(fix.Warning, "This step is inside the loop.")
 		}
 	case first >= 0:
 		b.Tone = fix.Warning
 		b.Remark = sentences.WasViolatedAt(first)
-	case n.extended() != nil: // a model may still fail in its tail
+	case com.extended() != nil: // a model may still fail in its tail
 		b.Tone = ""
 	case r.Trace.Len() > 0:
 		b.Remark = "This run violates no property."
@@ -105,11 +105,11 @@ func (n Commentary) describeViolations(outlook string) Banner {
 
 // describeLaterViolation returns the remark before the step at which the run has its violation. In a loop and in a file
 // that is cut, that step is not to blame.
-func (n Commentary) describeLaterViolation(step int) string {
-	if recording.Of(n.scenario()).MayLackViolation() {
+func (com Commentary) describeLaterViolation(step int) string {
+	if recording.Of(com.scenario()).MayLackViolation() {
 		return fmt.Sprintf("The whole run violates a property, but the file is cut after step %d.", step)
 	}
-	switch first, last := n.Timeline.Loop(); {
+	switch first, last := com.Timeline.Loop(); {
 	case first == 0:
 		return sentences.ViolatesAt(step)
 	case first == last:
@@ -121,8 +121,8 @@ func (n Commentary) describeLaterViolation(step int) string {
 
 // withoutLongFormula removes the checker's formula from the end of a reason, if the page already shows that formula
 // as the violated property.
-func (n Commentary) withoutLongFormula(reason string) string {
-	if d := recording.Of(n.scenario()).Definition; d != nil && d.Name == "" {
+func (com Commentary) withoutLongFormula(reason string) string {
+	if d := recording.Of(com.scenario()).Definition; d != nil && d.Name == "" {
 		reason, _, _ = strings.Cut(reason, ", where ")
 	}
 	return reason
@@ -130,24 +130,24 @@ func (n Commentary) withoutLongFormula(reason string) string {
 
 // describeGraphState returns the banner for a step in an opened state graph. It never says that all is well, because
 // only the checker's finding is known.
-func (n Commentary) describeGraphState() Banner {
-	r := n.Result.Run()
-	if v, ok := r.ViolationAt(n.Step); ok {
+func (com Commentary) describeGraphState() Banner {
+	r := com.Result.Run()
+	if v, ok := r.ViolationAt(com.Step); ok {
 		return Banner{Headline: markedLine(fix.Bad, v.Reason+"."), RemarkStep: -1}
 	}
-	b := Banner{Remark: sentences.Judged(recording.Of(n.scenario()).Graph), RemarkStep: n.firstViolation()}
-	switch next, _ := r.Trace.Next(n.Step); {
-	case len(next) == 0 && recording.Of(n.scenario()).Truncated:
+	b := Banner{Remark: sentences.Judged(recording.Of(com.scenario()).Graph), RemarkStep: com.firstViolation()}
+	switch next, _ := r.Trace.Next(com.Step); {
+	case len(next) == 0 && recording.Of(com.scenario()).Truncated:
 		b.Line = sentences.CutHere
 		b.Remark = ""
 	case len(next) == 0:
 		b.Line = sentences.NoSuccessor
 		b.Remark = ""
-	case n.saved == nil:
+	case com.saved == nil:
 		b.Line = sentences.Choose
 	}
 	switch first := b.RemarkStep; {
-	case first > n.Step:
+	case first > com.Step:
 		b.Headline = markedLine(fix.Warning, b.Line)
 		b.Remark = sentences.ViolatesAt(first)
 	case first >= 0:
@@ -159,9 +159,9 @@ func (n Commentary) describeGraphState() Banner {
 
 // undefinedProperty returns the name of the property that the step violates if the opened files lack its
 // definition, and otherwise "".
-func (n Commentary) undefinedProperty() string {
-	s := n.scenario()
-	v, isViolated := n.Result.Run().ViolationAt(n.Step)
+func (com Commentary) undefinedProperty() string {
+	s := com.scenario()
+	v, isViolated := com.Result.Run().ViolationAt(com.Step)
 	if recording.Of(s).Finding != nil {
 		v.Title = recording.Of(s).Finding.Title
 	}
@@ -174,8 +174,8 @@ func (n Commentary) undefinedProperty() string {
 }
 
 // firstViolation returns the step of the run's first violation, or -1.
-func (n Commentary) firstViolation() int {
-	if v, ok := n.Result.Run().FirstViolation(); ok {
+func (com Commentary) firstViolation() int {
+	if v, ok := com.Result.Run().FirstViolation(); ok {
 		return v.Step
 	}
 	return -1

@@ -17,44 +17,44 @@ type Remark struct {
 
 // Remarks returns the cause, the patch, and how the run ends with all nodes patched. It returns nil until the run has
 // failed, or a patch has brought it to a good end.
-func (n Commentary) Remarks() []Remark {
-	e := n.explain()
+func (com Commentary) Remarks() []Remark {
+	e := com.explain()
 	if e == nil {
 		return nil
 	}
-	all := n.explanationRemarks(e)
-	patched, hasPatch := compare.WithRole(n.extended().Setup, engine.SetupPatched)
+	all := com.explanationRemarks(e)
+	patched, hasPatch := compare.WithRole(com.extended().Setup, engine.SetupPatched)
 	title := " This run, with all nodes patched"
-	if n.extended().MayUpgrade() { // nodes that were upgraded during the run may all be patched by now, and still fail
+	if com.extended().MayUpgrade() { // nodes that were upgraded during the run may all be patched by now, and still fail
 		title += " from the start"
 	}
-	for _, box := range n.Verdict.Boxes {
-		if hasPatch && box.Setup == patched && len(n.Verdict.Boxes) > 1 {
+	for _, box := range com.Verdict.Boxes {
+		if hasPatch && box.Setup == patched && len(com.Verdict.Boxes) > 1 {
 			o := outcomeOf(box, "here")
-			all = n.appendRemark(all, string(o.Sign)+title, strings.TrimSuffix(o.Sentence, "…")+".", o.Tone)
+			all = com.appendRemark(all, string(o.Sign)+title, strings.TrimSuffix(o.Sentence, "…")+".", o.Tone)
 		}
 	}
 	return all
 }
 
-func (n Commentary) explanationRemarks(e *explanation) []Remark {
-	all := n.appendRemark(nil, "▲ The cause", e.why, fix.Warning)
+func (com Commentary) explanationRemarks(e *explanation) []Remark {
+	all := com.appendRemark(nil, "▲ The cause", e.why, fix.Warning)
 	switch {
 	case e.isPatchOfHelp():
-		return n.appendRemark(all, "+ "+e.patchTitle, e.patch+" "+e.scopeText, fix.Good)
+		return com.appendRemark(all, "+ "+e.patchTitle, e.patch+" "+e.scopeText, fix.Good)
 	case e.patch != "":
-		return n.appendRemark(all, "+ "+e.patchTitle, e.patch+" "+e.scopeText, "")
+		return com.appendRemark(all, "+ "+e.patchTitle, e.patch+" "+e.scopeText, "")
 	}
-	return n.appendRemark(all, "This failure and the patch", e.scopeText, "")
+	return com.appendRemark(all, "This failure and the patch", e.scopeText, "")
 }
 
 // appendRemark appends a remark, unless it has no text.
-func (n Commentary) appendRemark(all []Remark, title, text string, tone fix.Tone) []Remark {
+func (com Commentary) appendRemark(all []Remark, title, text string, tone fix.Tone) []Remark {
 	text = strings.TrimSpace(text)
 	if text == "" {
 		return all
 	}
-	return append(all, Remark{strings.TrimSpace(title), n.capitalize(text), tone})
+	return append(all, Remark{strings.TrimSpace(title), com.capitalize(text), tone})
 }
 
 // OtherRuns returns what a picture of this one run would hide: that its versions fail in another order, what the patch
@@ -62,19 +62,19 @@ func (n Commentary) appendRemark(all []Remark, title, text string, tone fix.Tone
 //
 // The patch is omitted while neither the run nor its [Commentary.Remarks] involve one. It is also omitted if the patched
 // run fails and is no finding, because a reader would take the verdict to be about that failure.
-func (n Commentary) OtherRuns() []Remark {
-	all := n.appendRemark(nil, "▲ "+otherRunText, n.describeFailingOrder(), fix.Warning)
-	if setup := n.extended().Setup; setup == patch.Without(setup) && n.explain() == nil {
+func (com Commentary) OtherRuns() []Remark {
+	all := com.appendRemark(nil, "▲ "+otherRunText, com.describeFailingOrder(), fix.Warning)
+	if setup := com.extended().Setup; setup == patch.Without(setup) && com.explain() == nil {
 		return all
 	}
-	result := n.judgePatch()
-	finding, isFinding := result.FindingOf(n.Result.At)
-	patched := n.Result.UnderRole(engine.SetupPatched)
+	result := com.judgePatch()
+	finding, isFinding := result.FindingOf(com.Result.At)
+	patched := com.Result.UnderRole(engine.SetupPatched)
 	if isFinding {
-		all = n.appendRemark(all, finding.Label, finding.Text(), "")
+		all = com.appendRemark(all, finding.Label, finding.Text(), "")
 	} else if patched == nil || patched.Extended.Marks.Failure >= 0 {
 		return all
 	}
 	summary := result.Summary()
-	return n.appendRemark(all, summary.Mark+" The patch in the model, in all runs", summary.Says, summary.Tone)
+	return com.appendRemark(all, summary.Mark+" The patch in the model, in all runs", summary.Says, summary.Tone)
 }

@@ -36,16 +36,16 @@ type story struct {
 }
 
 // Render returns the story as HTML. It needs the style sheets story.css and code.css.
-func (n Commentary) Render(c Controls) templ.Component {
-	if n.IsOwn && n.saved == nil { // whoever reads a saved page has not clicked its events
-		n.recentFrom = n.firstRecentStep()
+func (com Commentary) Render(c Controls) templ.Component {
+	if com.IsOwn && com.saved == nil { // whoever reads a saved page has not clicked its events
+		com.recentFrom = com.firstRecentStep()
 	}
-	rows := n.rows()
-	s := story{Commentary: n, controls: c, told: rows}
+	rows := com.rows()
+	s := story{Commentary: com, controls: c, told: rows}
 	if !c.HidesExplanation {
-		s.explanation = n.explain()
+		s.explanation = com.explain()
 	}
-	lastTold := max(n.Step, n.FailureStep())
+	lastTold := max(com.Step, com.FailureStep())
 	isLater := func(r row) bool { return r.step > lastTold }
 	if next := slices.IndexFunc(rows, isLater); next >= 0 && s.explanation != nil {
 		s.told = rows[:next]
@@ -102,17 +102,17 @@ func (s story) repeatsItself(box verdict.Box) bool {
 }
 
 // RenderEvents returns only the key events up to the step, as HTML. link has the same role as [Controls.Step].
-func (n Commentary) RenderEvents(link func(int, string, templ.Attributes) templ.Component) templ.Component {
-	rows := slices.DeleteFunc(slices.Clone(n.rows()), func(r row) bool { return r.step > n.Step })
+func (com Commentary) RenderEvents(link func(int, string, templ.Attributes) templ.Component) templ.Component {
+	rows := slices.DeleteFunc(slices.Clone(com.rows()), func(r row) bool { return r.step > com.Step })
 	for i := range rows {
 		rows[i].isCurrent = false // the page's script would scroll to a current row
 	}
-	return story{Commentary: n, controls: Controls{Step: link}}.events(rows)
+	return story{Commentary: com, controls: Controls{Step: link}}.events(rows)
 }
 
 // Code returns the pseudocode at the step with its values, or nil if the model has none.
-func (n Commentary) Code(c Controls) templ.Component {
-	if code := n.code(c, n.FailureStep()); code != nil {
+func (com Commentary) Code(c Controls) templ.Component {
+	if code := com.code(c, com.FailureStep()); code != nil {
 		return code.Render()
 	}
 	return nil
@@ -127,8 +127,8 @@ func (s story) diff() *pseudocode.Code {
 	return s.code(s.controls, e.failure).Brief(e.patch != "")
 }
 
-func (n Commentary) code(c Controls, failure int) *pseudocode.Code {
-	return pseudocode.Explaining(n.extended(), n.Step, failure, func(step int) templ.Component { return c.Step(step, "quietlink", nil) })
+func (com Commentary) code(c Controls, failure int) *pseudocode.Code {
+	return pseudocode.Explaining(com.extended(), com.Step, failure, func(step int) templ.Component { return c.Step(step, "quietlink", nil) })
 }
 
 // endingTitle says what the full sentence of the run's outcome is about.

@@ -54,28 +54,28 @@ func SavedOutcomes(result *analysis.Result) map[engine.Setup]Outcome {
 
 // KeepsStory reports whether the step can reuse the story of the previous step. That is so for a routine step of a
 // long run.
-func (n Commentary) KeepsStory() bool {
-	f := n.extended()
-	step := n.Step
-	isAtEdge := slices.Contains([]int{0, n.presetEnd(), n.presetEnd() + 1, n.lastStep()}, step)
-	if n.lastStep() <= maxRetoldSteps || isAtEdge {
+func (com Commentary) KeepsStory() bool {
+	f := com.extended()
+	step := com.Step
+	isAtEdge := slices.Contains([]int{0, com.presetEnd(), com.presetEnd() + 1, com.lastStep()}, step)
+	if com.lastStep() <= maxRetoldSteps || isAtEdge {
 		return false
 	}
-	hasRow := slices.ContainsFunc(n.keyEvents(), func(r row) bool { return r.step == step })
+	hasRow := slices.ContainsFunc(com.keyEvents(), func(r row) bool { return r.step == step })
 	return !hasRow && f.At(step) == f.At(step-1)
 }
 
-func (n Commentary) band() *band.Band {
-	if n.saved != nil {
-		return n.saved.band
+func (com Commentary) band() *band.Band {
+	if com.saved != nil {
+		return com.saved.band
 	}
-	return band.OfOutcomes(n.extended(), n.Step)
+	return band.OfOutcomes(com.extended(), com.Step)
 }
 
-func (n Commentary) hasFlag(kind analysis.FlagKind, step int) bool {
+func (com Commentary) hasFlag(kind analysis.FlagKind, step int) bool {
 	matches := func(flag analysis.Flag) bool { return flag.Kind == kind && flag.Step == step }
-	if n.saved != nil {
-		return slices.ContainsFunc(n.saved.flags, matches)
+	if com.saved != nil {
+		return slices.ContainsFunc(com.saved.flags, matches)
 	}
-	return slices.ContainsFunc(n.extended().Flags(), matches)
+	return slices.ContainsFunc(com.extended().Flags(), matches)
 }

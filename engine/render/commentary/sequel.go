@@ -13,24 +13,24 @@ import (
 // PatchedSteps returns the range of steps that "Now with the patch" plays in the patched run. first is the step
 // before the patch takes effect. last is the end of the tail, or the first failure if the patched run fails too. ok
 // is false unless the run has failed by the step shown, lacks the patch, and would have gone differently with it.
-func (n Commentary) PatchedSteps() (first, last int, ok bool) {
-	if failure := n.extended().Marks.Failure; failure < 0 || failure > n.Step {
+func (com Commentary) PatchedSteps() (first, last int, ok bool) {
+	if failure := com.extended().Marks.Failure; failure < 0 || failure > com.Step {
 		return 0, 0, false
 	}
-	patched := n.Result.UnderRole(engine.SetupPatched)
-	if patched == nil || patched == n.Result || n.hasPatchEverywhere() {
+	patched := com.Result.UnderRole(engine.SetupPatched)
+	if patched == nil || patched == com.Result || com.hasPatchEverywhere() {
 		return 0, 0, false
 	}
 	first, last = StepsOfPatch(patched.Extended)
-	return first, last, 0 <= first && first < min(n.Step, last)
+	return first, last, 0 <= first && first < min(com.Step, last)
 }
 
 // hasPatchEverywhere reports whether every patch switch is on at the step. Besides the patch itself, that is so after an
 // upgrade, and for a version that contains the patch.
-func (n Commentary) hasPatchEverywhere() bool {
-	f := n.extended()
+func (com Commentary) hasPatchEverywhere() bool {
+	f := com.extended()
 	for _, p := range compare.Patches(f.Setup) {
-		if _, isPatched := diagram.NodeVersion(f.Setup, f.Trace, n.Step, p.Switch.Component); !isPatched {
+		if _, isPatched := diagram.NodeVersion(f.Setup, f.Trace, com.Step, p.Switch.Component); !isPatched {
 			return false
 		}
 	}
@@ -48,23 +48,23 @@ func StepsOfPatch(f *analysis.ExtendedRun) (first, last int) {
 
 // PatchOpening returns the two lines with which "Now with the patch" begins at a step, separated by a line
 // break. The second says what the patch does, and is empty if the failure has nothing to do with it.
-func (n Commentary) PatchOpening(first int) string {
+func (com Commentary) PatchOpening(first int) string {
 	opening := fmt.Sprintf("Back to step %d, now with the patch\n", first)
-	if s := n.Result.Summarize(n.extended().Marks.Failure); s.Patch != "" && !s.IsOtherProblem && !n.hasOtherVersion() {
-		opening += "The patch: " + n.spell(s.Patch)
+	if s := com.Result.Summarize(com.extended().Marks.Failure); s.Patch != "" && !s.IsOtherProblem && !com.hasOtherVersion() {
+		opening += "The patch: " + com.spell(s.Patch)
 	}
 	return opening
 }
 
 // consequence returns the title of the preset that continues the ticket's failure until a client notices it. It returns
 // "" unless the step is the last one of that preset, in the preset's own setup.
-func (n Commentary) consequence() string {
-	at := n.Result.At
-	preset, ok := n.scenario().Offered(engine.AtTicketFailure)
+func (com Commentary) consequence() string {
+	at := com.Result.At
+	preset, ok := com.scenario().Offered(engine.AtTicketFailure)
 	if !ok || at.Preset != preset.Name {
 		return ""
 	}
-	if setup, events, _ := n.scenario().Preset(preset.Name); at.Setup != setup || n.Step != len(events) {
+	if setup, events, _ := com.scenario().Preset(preset.Name); at.Setup != setup || com.Step != len(events) {
 		return ""
 	}
 	return preset.Title

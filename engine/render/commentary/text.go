@@ -12,20 +12,20 @@ import (
 const lineWidth = 100 // characters
 
 // Text returns the story up to the step as plain lines, with the outcome in each version.
-func (n Commentary) Text() string {
+func (com Commentary) Text() string {
 	var b strings.Builder
-	writeParagraph(&b, "", n.scenario().Premise)
+	writeParagraph(&b, "", com.scenario().Premise)
 	b.WriteString("\n")
-	for _, r := range n.rows() {
-		if text := r.String(); r.step <= max(n.Step, n.FailureStep()) {
-			if tag := n.tag(r); tag != "" {
+	for _, r := range com.rows() {
+		if text := r.String(); r.step <= max(com.Step, com.FailureStep()) {
+			if tag := com.tag(r); tag != "" {
 				text += " (" + tag + ")"
 			}
 			writeParagraph(&b, fmt.Sprintf("%4d  ", r.step), text)
 		}
 	}
 	b.WriteString("\n")
-	if e := n.explain(); e != nil {
+	if e := com.explain(); e != nil {
 		writeParagraph(&b, "Why? ", e.why)
 		writeParagraph(&b, e.patchTitle+": ", e.patch)
 		repeatsScope := e.scope == otherProblem && e.limit == notInTicket
@@ -34,13 +34,13 @@ func (n Commentary) Text() string {
 		}
 		writeParagraph(&b, "", e.scopeText)
 	}
-	writeParagraph(&b, otherRunText+". ", n.describeFailingOrder())
-	writeParagraph(&b, "", n.origin())
-	if f := n.extended(); f.Marks.Unfit >= 0 {
+	writeParagraph(&b, otherRunText+". ", com.describeFailingOrder())
+	writeParagraph(&b, "", com.origin())
+	if f := com.extended(); f.Marks.Unfit >= 0 {
 		writeParagraph(&b, "", fmt.Sprintf("This run is infeasible at step %d: %s.", f.Marks.Unfit, f.Trace.Steps[f.Marks.Unfit].Reason))
 	}
-	for i, o := range n.Outcomes() {
-		if box := n.Verdict.Boxes[i]; box.Outcome == analysis.Unfit { // a page shows the skipped steps, but a text must say so
+	for i, o := range com.Outcomes() {
+		if box := com.Verdict.Boxes[i]; box.Outcome == analysis.Unfit { // a page shows the skipped steps, but a text must say so
 			if skipped := box.Of.RunEnding().Conclusion.String(); skipped != o.Sentence {
 				o.Sentence += ". " + skipped
 			}

@@ -63,41 +63,41 @@ func newClassroom(rs *Registry, code string, now store.Classroom) *classroom {
 
 // serveRequests runs the functions that runInClassroom passes to it, until the classroom ends or has been
 // empty for a while.
-func (r *classroom) serveRequests() {
-	defer r.subscribe()()
-	defer r.cancelSearch()
-	defer close(r.done) // do not wait for further messages of other servers
+func (room *classroom) serveRequests() {
+	defer room.subscribe()()
+	defer room.cancelSearch()
+	defer close(room.done) // do not wait for further messages of other servers
 	defer func() {
-		r.registry.mu.Lock()
-		defer r.registry.mu.Unlock()
-		delete(r.registry.open, r.code)
+		room.registry.mu.Lock()
+		defer room.registry.mu.Unlock()
+		delete(room.registry.open, room.code)
 	}()
 	again := time.NewTicker(publishInterval)
 	defer again.Stop()
 	for {
 		select {
-		case f := <-r.requests:
+		case f := <-room.requests:
 			f()
-		case <-r.countTimer:
-			r.countTimer = nil
-			r.recount()
+		case <-room.countTimer:
+			room.countTimer = nil
+			room.recount()
 		case <-again.C:
-			if len(r.seats) == 0 && time.Since(r.lastUsed) > idleTimeout {
+			if len(room.seats) == 0 && time.Since(room.lastUsed) > idleTimeout {
 				return
 			}
-			r.publishCount(r.localCount)
-			if r.peers.dropExpired() {
-				r.sendTally()
+			room.publishCount(room.localCount)
+			if room.peers.dropExpired() {
+				room.sendTally()
 			}
-		case <-time.After(time.Until(r.current.Ends)):
-			for s := range r.seats {
+		case <-time.After(time.Until(room.current.Ends)):
+			for s := range room.seats {
 				s.Steps.Put(EndedMessage())
 			}
-			if err := r.registry.store.ForgetClassrooms(); err != nil {
-				r.registry.log.Error("a room that has ended is not forgotten", "err", err)
+			if err := room.registry.store.ForgetClassrooms(); err != nil {
+				room.registry.log.Error("a room that has ended is not forgotten", "err", err)
 			}
 			return
-		case <-r.registry.ctx.Done():
+		case <-room.registry.ctx.Done():
 			return
 		}
 	}
@@ -105,13 +105,13 @@ func (r *classroom) serveRequests() {
 
 // runInClassroom runs f in the goroutine of the classroom, and waits for it. It returns false if the classroom has
 // ended.
-func (r *classroom) runInClassroom(f func()) bool {
+func (room *classroom) runInClassroom(f func()) bool {
 	done := make(chan struct{})
 	select {
-	case r.requests <- func() { defer close(done); f() }:
+	case room.requests <- func() { defer close(done); f() }:
 		<-done
 		return true
-	case <-r.done:
+	case <-room.done:
 		return false
 	}
 }
@@ -152,106 +152,106 @@ func EndedMessage() []byte { return encodeClassroomMessage(classroomHeader{Ended
 
 // stepMessage returns the message with the classroom's current step. It is rendered once for all presenters, and once
 // for all students. Its links use the presenter's host, whichever host a student has used.
-func (r *classroom) stepMessage(presents bool) []byte {
-	if r.steps[presents] == nil {
-		p := r.registry.cachedPage(r.host, r.current.Address, presents)
-		r.steps[presents] = encodeClassroomMessage(classroomHeader{Revision: r.current.Revision}, p)
+func (room *classroom) stepMessage(presents bool) []byte {
+	if room.steps[presents] == nil {
+		p := room.registry.cachedPage(room.host, room.current.Address, presents)
+		room.steps[presents] = encodeClassroomMessage(classroomHeader{Revision: room.current.Revision}, p)
 		if !presents {
-			r.resendAfterSearch(p)
+			room.resendAfterSearch(p)
 		}
 	}
-	return r.steps[presents]
+	return room.steps[presents]
 }
 
 // sendStep sends the classroom's current step to a page. A page that may not see the step gets only its revision.
-func (r *classroom) sendStep(s *Seat) {
-	if !s.maySee(r.current.Address) {
-		s.Steps.Put(encodeClassroomMessage(classroomHeader{Revision: r.current.Revision}, Page{}))
+func (room *classroom) sendStep(s *Seat) {
+	if !s.maySee(room.current.Address) {
+		s.Steps.Put(encodeClassroomMessage(classroomHeader{Revision: room.current.Revision}, Page{}))
 		return
 	}
-	s.Steps.Put(r.stepMessage(r.seats[s]))
+	s.Steps.Put(room.stepMessage(room.seats[s]))
 }
 
 // advanceToAddress shows the address of a presenter to everybody in the classroom.
-func (r *classroom) advanceToAddress(by *Seat, address string) {
-	now := r.current
-	before := r.current.Address
+func (room *classroom) advanceToAddress(by *Seat, address string) {
+	now := room.current
+	before := room.current.Address
 	now.Revision++
 	now.Address = address
 	now.Ends = time.Now().Add(classroomTTL)
-	if err := r.commitState(now); err != nil {
-		if !r.catchUpOnConflict(err) {
-			r.registry.log.Error("a step is not shared", "err", err)
-			by.Steps.Put(encodeClassroomMessage(classroomHeader{Revision: r.current.Revision, Away: true}, Page{}))
+	if err := room.commitState(now); err != nil {
+		if !room.catchUpOnConflict(err) {
+			room.registry.log.Error("a step is not shared", "err", err)
+			by.Steps.Put(encodeClassroomMessage(classroomHeader{Revision: room.current.Revision, Away: true}, Page{}))
 		}
 		return
 	}
-	r.host = by.visitor.Host
-	r.remoteAddr = by.visitor.RemoteAddr
-	r.broadcastStep(before, by)
-	by.Steps.Put(encodeClassroomMessage(classroomHeader{Revision: r.current.Revision, Own: true}, Page{}))
+	room.host = by.visitor.Host
+	room.remoteAddr = by.visitor.RemoteAddr
+	room.broadcastStep(before, by)
+	by.Steps.Put(encodeClassroomMessage(classroomHeader{Revision: room.current.Revision, Own: true}, Page{}))
 }
 
 // broadcastStep sends the new step to every page except by, which shows it already.
-func (r *classroom) broadcastStep(before string, by *Seat) {
-	clear(r.steps)
-	r.cancelSearch()
-	r.selectBallots(before)
-	for s := range r.seats {
+func (room *classroom) broadcastStep(before string, by *Seat) {
+	clear(room.steps)
+	room.cancelSearch()
+	room.selectBallots(before)
+	for s := range room.seats {
 		if s != by {
-			r.sendStep(s)
-			r.sendVotes(s, false)
+			room.sendStep(s)
+			room.sendVotes(s, false)
 		}
 	}
-	r.scheduleCount()
+	room.scheduleCount()
 }
 
 // commitState changes the state of the classroom. A shared store is written first, because it decides
 // between servers. A local store is written in the background, so nobody waits for the disk; a
 // crash can then lose the last step.
-func (r *classroom) commitState(now store.Classroom) (err error) {
-	if r.registry.store.Shared() {
-		if now, err = r.registry.store.PutClassroom(r.code, now); err == nil {
-			r.setCurrent(now)
+func (room *classroom) commitState(now store.Classroom) (err error) {
+	if room.registry.store.Shared() {
+		if now, err = room.registry.store.PutClassroom(room.code, now); err == nil {
+			room.setCurrent(now)
 		}
 		return err
 	}
-	r.setCurrent(now)
-	if !r.saving.Swap(true) {
-		r.registry.owners.Go(func() {
-			if err := r.save(); err != nil {
-				r.registry.log.Error("a room is not stored; it lasts as long as somebody is in it", "err", err)
+	room.setCurrent(now)
+	if !room.saving.Swap(true) {
+		room.registry.owners.Go(func() {
+			if err := room.save(); err != nil {
+				room.registry.log.Error("a room is not stored; it lasts as long as somebody is in it", "err", err)
 			}
 		})
 	}
 	return nil
 }
 
-func (r *classroom) setCurrent(now store.Classroom) {
-	r.current = now
-	r.snapshot.Store(&now)
+func (room *classroom) setCurrent(now store.Classroom) {
+	room.current = now
+	room.snapshot.Store(&now)
 }
 
 // save stores the newest state of the classroom.
-func (r *classroom) save() error {
-	r.writing.Lock()
-	defer r.writing.Unlock()
-	r.saving.Store(false) // what changes from now on has to be stored again
-	stored, err := r.registry.store.PutClassroom(r.code, r.snapshot.Load().Onto(r.stored))
+func (room *classroom) save() error {
+	room.writing.Lock()
+	defer room.writing.Unlock()
+	room.saving.Store(false) // what changes from now on has to be stored again
+	stored, err := room.registry.store.PutClassroom(room.code, room.snapshot.Load().Onto(room.stored))
 	if err == nil {
-		r.stored = stored
+		room.stored = stored
 	}
 	return err
 }
 
 // catchUpOnConflict reports whether a write failed because another server was faster, and then
 // loads that server's state.
-func (r *classroom) catchUpOnConflict(refused error) bool {
+func (room *classroom) catchUpOnConflict(refused error) bool {
 	if !errors.Is(refused, store.ErrChanged) {
 		return false
 	}
-	if now, err := r.registry.store.Classroom(r.code); err == nil {
-		r.applyRemote(now)
+	if now, err := room.registry.store.Classroom(room.code); err == nil {
+		room.applyRemote(now)
 	}
 	return true
 }

@@ -22,14 +22,14 @@ func (s *Seat) Dismiss(isDismissed bool) {
 }
 
 // broadcastDismissal tells every page at this server whether the class is dismissed.
-func (r *classroom) broadcastDismissal() {
-	message := r.dismissalMessage(false)
-	for s := range r.seats {
+func (room *classroom) broadcastDismissal() {
+	message := room.dismissalMessage(false)
+	for s := range room.seats {
 		s.Dismissals.Put(message)
 	}
 }
 
 // dismissalMessage says whether the class is dismissed. hasFailed means that the presenter could not change that.
-func (r *classroom) dismissalMessage(hasFailed bool) []byte {
-	return encodeClassroomMessage(classroomHeader{Dismissed: &r.current.Dismissed, Away: hasFailed}, Page{})
+func (room *classroom) dismissalMessage(hasFailed bool) []byte {
+	return encodeClassroomMessage(classroomHeader{Dismissed: &room.current.Dismissed, Away: hasFailed}, Page{})
 }

@@ -29,16 +29,16 @@ type extendedRunEntry struct {
 
 // knownExtendedRun returns a run with its tail, or nil for an opened file. It never searches: the
 // result is pending unless searchExtendedRun has finished.
-func (r *Cache) knownExtendedRun(setup engine.Setup, schedule engine.Schedule) *analysis.ExtendedRun {
+func (ca *Cache) knownExtendedRun(setup engine.Setup, schedule engine.Schedule) *analysis.ExtendedRun {
 	if setup.Scenario().FromFile() {
 		return nil
 	}
-	return r.extendedRuns.extendedRunOf(r.extendedRunEntry(setup, schedule))
+	return ca.extendedRuns.extendedRunOf(ca.extendedRunEntry(setup, schedule))
 }
 
 // searchExtendedRun returns the extended run after its search, or nil for an opened file. It searches in
 // the cache's queue, and its errors are those of [searches.Do].
-func (r *Cache) searchExtendedRun(
+func (ca *Cache) searchExtendedRun(
 	ctx context.Context,
 	mode searches.Mode,
 	setup engine.Setup,
@@ -47,12 +47,12 @@ func (r *Cache) searchExtendedRun(
 	if setup.Scenario().FromFile() {
 		return nil, nil
 	}
-	c := &r.extendedRuns
-	e := r.extendedRunEntry(setup, schedule)
+	c := &ca.extendedRuns
+	e := ca.extendedRunEntry(setup, schedule)
 	if f := c.extendedRunOf(e); !f.IsPending {
 		return f, nil
 	}
-	return searches.Do(ctx, r.Queue, mode, e, func(ctx context.Context) (*analysis.ExtendedRun, error) {
+	return searches.Do(ctx, ca.Queue, mode, e, func(ctx context.Context) (*analysis.ExtendedRun, error) {
 		searched, err := c.extendedRunOf(e).Search(ctx)
 		if err != nil {
 			return nil, err
@@ -65,15 +65,15 @@ func (r *Cache) searchExtendedRun(
 }
 
 // extendedRunEntry returns the entry of a run, and adds it if there is none.
-func (r *Cache) extendedRunEntry(setup engine.Setup, schedule engine.Schedule) *extendedRunEntry {
-	if e := r.extendedRuns.findOrAdd(setup, schedule, nil); e != nil {
+func (ca *Cache) extendedRunEntry(setup engine.Setup, schedule engine.Schedule) *extendedRunEntry {
+	if e := ca.extendedRuns.findOrAdd(setup, schedule, nil); e != nil {
 		return e
 	}
-	f := r.extendedRuns.deriveFromTail(setup, schedule)
+	f := ca.extendedRuns.deriveFromTail(setup, schedule)
 	if f == nil {
-		f = analysis.Extend(r.Replay, setup, schedule)
+		f = analysis.Extend(ca.Replay, setup, schedule)
 	}
-	return r.extendedRuns.findOrAdd(setup, schedule, &extendedRunEntry{setup, schedule, len(f.Trace.Steps), f})
+	return ca.extendedRuns.findOrAdd(setup, schedule, &extendedRunEntry{setup, schedule, len(f.Trace.Steps), f})
 }
 
 // deriveFromTail looks for a cached run that schedule continues with steps of that run's tail, and derives the

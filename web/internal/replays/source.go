@@ -21,11 +21,11 @@ type Source struct {
 }
 
 // Known returns a source that has the results of earlier searches, and never searches or waits.
-func (r *Cache) Known() *Source { return &Source{cache: r} }
+func (ca *Cache) Known() *Source { return &Source{cache: ca} }
 
 // Searching returns a source that searches in the cache's queue until ctx ends.
-func (r *Cache) Searching(ctx context.Context, mode searches.Mode) *Source {
-	return &Source{cache: r, ctx: ctx, mode: mode}
+func (ca *Cache) Searching(ctx context.Context, mode searches.Mode) *Source {
+	return &Source{cache: ca, ctx: ctx, mode: mode}
 }
 
 // Err returns the first error that [searches.Do] has returned. After an error, the source starts no more searches.

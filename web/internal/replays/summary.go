@@ -46,15 +46,15 @@ func Summary[T any](r *Cache, about Subject, schedule engine.Schedule, compute f
 }
 
 // summaryOf returns the entry for a summary, and adds an empty one if there is none.
-func (r *Cache) summaryOf(about Subject, kind any) *summary {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	for _, s := range r.summaries {
+func (ca *Cache) summaryOf(about Subject, kind any) *summary {
+	ca.mu.Lock()
+	defer ca.mu.Unlock()
+	for _, s := range ca.summaries {
 		if s.Subject == about && s.kind == kind {
 			return s
 		}
 	}
 	s := &summary{Subject: about, kind: kind}
-	r.summaries = append(slices.Delete(r.summaries, 0, max(0, len(r.summaries)+1-maxSummaries)), s)
+	ca.summaries = append(slices.Delete(ca.summaries, 0, max(0, len(ca.summaries)+1-maxSummaries)), s)
 	return s
 }

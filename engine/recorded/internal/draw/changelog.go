@@ -28,7 +28,7 @@ func (log changeLog) addStep(step int, changed []trackedValue) {
 }
 
 // changedValues returns the values that the changes of a step affect. It may list a value twice.
-func (c *Drawer) changedValues(changes []trace.Change) (all []trackedValue) {
+func (dr *Drawer) changedValues(changes []trace.Change) (all []trackedValue) {
 	note := func(s trackedValue) {
 		// The names are copied, or whoever keeps them would keep the whole text that they were parsed from.
 		all = append(all, trackedValue{s.variable, strings.Clone(s.process), strings.Clone(s.field)})
@@ -46,12 +46,12 @@ func (c *Drawer) changedValues(changes []trace.Change) (all []trackedValue) {
 		if change.Before.Equal(change.After) {
 			continue
 		}
-		switch ch := c.Channels[change.Name]; {
+		switch ch := dr.Channels[change.Name]; {
 		case ch != nil:
-			for _, holder := range c.ChangedHolders(ch, change) {
+			for _, holder := range dr.ChangedHolders(ch, change) {
 				note(trackedValue{variable: change.Name, process: holder})
 			}
-		case c.IsPerProcess[change.Name]:
+		case dr.IsPerProcess[change.Name]:
 			for _, part := range trace.ChangedParts(change.Before, change.After) {
 				noteFields(trackedValue{variable: change.Name, process: part.Name}, part)
 			}

@@ -113,37 +113,37 @@ func (p *columnPlan) addPositions(variable value.Value) bool {
 
 // planColumns returns the columns of a trace, in this order: the sequences that the violated property reads, the
 // other variables that it reads, and further sequences. Sequences that differ in the last state come first.
-func (c *Drawer) planColumns() []*columnPlan {
-	if c.Trace.Log || len(c.Owners) < 2 {
+func (dr *Drawer) planColumns() []*columnPlan {
+	if dr.Trace.Log || len(dr.Owners) < 2 {
 		return nil
 	}
 	var read, values, unread []*columnPlan
 	readAt := func(variable string) int {
-		return slices.Index(c.reads.variables, c.Wrappers.OriginalVariable(variable))
+		return slices.Index(dr.reads.variables, dr.Wrappers.OriginalVariable(variable))
 	}
-	for i, v := range c.Trace.States[0].Vars {
+	for i, v := range dr.Trace.States[0].Vars {
 		base := columnPlan{variable: v.Name, index: i}
-		f := c.forms()[v.Name]
-		if c.IsPerProcess[v.Name] {
-			base.processes = c.Trace.Keys[i]
+		f := dr.forms()[v.Name]
+		if dr.IsPerProcess[v.Name] {
+			base.processes = dr.Trace.Keys[i]
 		}
-		isTooLarge := len(base.processes) > maxRowProcesses || f.leaves > maxColumnLeaves || len(c.Names) > maxNodes
-		if isTooLarge || c.hidden[c.Wrappers.OriginalVariable(v.Name)] || isPicture(v.Value) {
+		isTooLarge := len(base.processes) > maxRowProcesses || f.leaves > maxColumnLeaves || len(dr.Names) > maxNodes
+		if isTooLarge || dr.hidden[dr.Wrappers.OriginalVariable(v.Name)] || isPicture(v.Value) {
 			continue
 		}
-		if c.isCallStack(base) {
+		if dr.isCallStack(base) {
 			continue
 		}
 		var sequences []*columnPlan
-		if len(base.processes) > 1 && c.Channels[v.Name] == nil {
-			sequences = c.planSequences(base, f)
+		if len(base.processes) > 1 && dr.Channels[v.Name] == nil {
+			sequences = dr.planSequences(base, f)
 		}
 		if readAt(v.Name) < 0 {
 			unread = append(unread, sequences...)
 			continue
 		}
 		read = append(read, sequences...)
-		if rest := c.planValue(base, sequences); rest != nil {
+		if rest := dr.planValue(base, sequences); rest != nil {
 			values = append(values, rest)
 		}
 	}
@@ -159,8 +159,8 @@ func (c *Drawer) planColumns() []*columnPlan {
 
 // isCallStack reports whether the variable of p is the stack that PlusCal adds for procedures. Each process makes its
 // own calls, so a difference between two stacks means nothing.
-func (c *Drawer) isCallStack(p columnPlan) (isStack bool) {
-	if c.Wrappers.OriginalVariable(p.variable) != "stack" {
+func (dr *Drawer) isCallStack(p columnPlan) (isStack bool) {
+	if dr.Wrappers.OriginalVariable(p.variable) != "stack" {
 		return false
 	}
 	isFrame := func(entry value.Value) bool {
@@ -168,7 +168,7 @@ func (c *Drawer) isCallStack(p columnPlan) (isStack bool) {
 		_, hasProcedure := entry.Part("procedure")
 		return hasLabel && hasProcedure
 	}
-	c.Trace.EachValue(p.index, func(variable value.Value) {
+	dr.Trace.EachValue(p.index, func(variable value.Value) {
 		for _, frames := range p.valuesIn(variable) {
 			isStack = isStack || slices.ContainsFunc(frames.Items, isFrame)
 		}
@@ -177,11 +177,11 @@ func (c *Drawer) isCallStack(p columnPlan) (isStack bool) {
 }
 
 // planSequences returns a column for the value of p if that is a sequence, or else for those in its fields.
-func (c *Drawer) planSequences(p columnPlan, f *form) (all []*columnPlan) {
+func (dr *Drawer) planSequences(p columnPlan, f *form) (all []*columnPlan) {
 	if f.depth == 0 {
 		return nil
 	}
-	if sequence := c.planSequence(p); sequence != nil {
+	if sequence := dr.planSequence(p); sequence != nil {
 		return []*columnPlan{sequence}
 	}
 	if len(p.fields) == maxSequenceDepth || len(f.fields) > maxSample {
@@ -190,7 +190,7 @@ func (c *Drawer) planSequences(p columnPlan, f *form) (all []*columnPlan) {
 	for _, name := range slices.Sorted(maps.Keys(f.fields)) {
 		inner := p
 		inner.fields = append(slices.Clip(p.fields), name)
-		all = append(all, c.planSequences(inner, f.fields[name])...)
+		all = append(all, dr.planSequences(inner, f.fields[name])...)
 	}
 	return all
 }
@@ -198,14 +198,14 @@ func (c *Drawer) planSequences(p columnPlan, f *form) (all []*columnPlan) {
 // planSequence completes p as the column of a sequence, or returns nil if the value is not a sequence. A value of
 // fixed length counts as a tuple instead, unless it has vacant slots, begins before position 1, or consists of
 // several records.
-func (c *Drawer) planSequence(p columnPlan) *columnPlan {
+func (dr *Drawer) planSequence(p columnPlan) *columnPlan {
 	fits := true
 	hasOnlyRecords := true
 	lengths := map[int]bool{}
 	vacancies := map[int]bool{}
 	var sample valueSample
 	var last value.Value
-	c.Trace.EachValue(p.index, func(variable value.Value) {
+	dr.Trace.EachValue(p.index, func(variable value.Value) {
 		fits = fits && p.addPositions(variable)
 		if !fits {
 			return
@@ -237,7 +237,7 @@ func (c *Drawer) planSequence(p columnPlan) *columnPlan {
 	p.format = newEntryFormat(sample)
 	p.ending = p.gridIn(last).relation()
 	if len(lengths) == 1 {
-		initial := p.gridIn(c.Trace.States[0].Vars[p.index].Value)
+		initial := p.gridIn(dr.Trace.States[0].Vars[p.index].Value)
 		if ends := initial.entriesAt(len(p.positions) - 1); len(ends) == len(initial) && areAllEqual(ends) {
 			p.blank = ends[0]
 		}
@@ -252,7 +252,7 @@ func (p *columnPlan) hasSlotPerProcess() bool {
 
 // planValue completes p as the column for the rest of its variable: the part that the given sequences do not show.
 // It returns nil if nothing is left.
-func (c *Drawer) planValue(p columnPlan, sequences []*columnPlan) *columnPlan {
+func (dr *Drawer) planValue(p columnPlan, sequences []*columnPlan) *columnPlan {
 	for _, sequence := range sequences {
 		switch len(sequence.fields) {
 		case 0:
@@ -261,11 +261,11 @@ func (c *Drawer) planValue(p columnPlan, sequences []*columnPlan) *columnPlan {
 			p.omitted = append(p.omitted, sequence.fields[0])
 		}
 	}
-	if p.omitted != nil && len(p.omitted) == len(c.forms()[p.variable].fields) {
+	if p.omitted != nil && len(p.omitted) == len(dr.forms()[p.variable].fields) {
 		return nil
 	}
 	var sample valueSample
-	c.Trace.EachValue(p.index, func(variable value.Value) {
+	dr.Trace.EachValue(p.index, func(variable value.Value) {
 		for _, v := range p.valuesIn(variable) {
 			sample.add(v.Expanded())
 		}

@@ -23,21 +23,21 @@ const (
 )
 
 // mayOverflowWindow reports whether the nodes may be higher than a window in some step.
-func (c *Drawer) mayOverflowWindow() bool {
+func (dr *Drawer) mayOverflowWindow() bool {
 	own := 0
 	shared := 0
-	for name, f := range c.forms() {
+	for name, f := range dr.forms() {
 		switch {
-		case c.Channels[name] != nil: // a message may take two lines
+		case dr.Channels[name] != nil: // a message may take two lines
 			own += 2 + 2*min(f.longest, maxOpenLines)
-		case c.IsPerProcess[name]:
+		case dr.IsPerProcess[name]:
 			own += f.estimateLines()
 		default:
 			shared += f.estimateLines()
 		}
 	}
 	const frame, sharedColumns = 3, 3
-	nodes := len(slices.DeleteFunc(slices.Clone(c.Names), c.IsSilentProcess))
+	nodes := len(slices.DeleteFunc(slices.Clone(dr.Names), dr.IsSilentProcess))
 	rows := (nodes + nodesInRow - 1) / nodesInRow
 	return rows*(own+frame)+shared/sharedColumns >= roomyLines
 }

@@ -28,12 +28,12 @@ func New(layout *infer.Layout) *Drawer {
 }
 
 // ForSetup returns a drawer of the same trace for a setup. It puts first what the violated property reads; property may
-// be nil. If layout is that of c, the two drawers share what they measure in the trace.
-func (c *Drawer) ForSetup(layout *infer.Layout, hidden map[string]bool, property *recording.Definition) *Drawer {
-	if layout != c.Layout {
-		c = New(layout)
+// be nil. If layout is that of dr, the two drawers share what they measure in the trace.
+func (dr *Drawer) ForSetup(layout *infer.Layout, hidden map[string]bool, property *recording.Definition) *Drawer {
+	if layout != dr.Layout {
+		dr = New(layout)
 	}
-	own := *c
+	own := *dr
 	own.hidden = hidden
 	own.reads = newPropertyReads(property)
 	return &own

@@ -55,7 +55,7 @@ func findFrontLosses(columns []*columnPlan, steps int, lossesOf func(step int) [
 }
 
 // lossesOfStep returns the losses among the changes of one step.
-func (c *Drawer) lossesOfStep(columns []*columnPlan, changes []trace.Change) (all []frontLoss) {
+func (dr *Drawer) lossesOfStep(columns []*columnPlan, changes []trace.Change) (all []frontLoss) {
 	for i, column := range columns {
 		at := slices.IndexFunc(changes, func(c trace.Change) bool { return c.Name == column.variable })
 		if at < 0 || !column.isSequence() {
@@ -68,7 +68,7 @@ func (c *Drawer) lossesOfStep(columns []*columnPlan, changes []trace.Change) (al
 			if before.Kind != value.Sequence || after.Kind != value.Sequence {
 				continue // numbered slots keep their positions
 			}
-			isCertain := hasMovedForward(was, is) || mayHaveLostFront(was, is) && c.advancesCompaction(changes, part.Name)
+			isCertain := hasMovedForward(was, is) || mayHaveLostFront(was, is) && dr.advancesCompaction(changes, part.Name)
 			if isCertain || len(is) < len(was) {
 				all = append(all, frontLoss{i, strings.Clone(part.Name), isCertain})
 			}
@@ -107,9 +107,9 @@ func mayHaveLostFront(before, after []value.Value) bool {
 }
 
 // advancesCompaction reports whether a step adds to a value of a process that is named like a snapshot.
-func (c *Drawer) advancesCompaction(changes []trace.Change, process string) bool {
+func (dr *Drawer) advancesCompaction(changes []trace.Change, process string) bool {
 	for _, change := range changes {
-		if !c.IsPerProcess[change.Name] || c.Channels[change.Name] != nil {
+		if !dr.IsPerProcess[change.Name] || dr.Channels[change.Name] != nil {
 			continue
 		}
 		before, _ := change.Before.Part(process)

@@ -19,13 +19,13 @@ type GraphDrawer struct {
 }
 
 // ForGraph returns a drawer for the states of a graph. varsOf and changesBetween must return unpacked variables.
-func (c *Drawer) ForGraph(varsOf func(state int) []trace.Var, changesBetween func(from, to int) []trace.Change, cache *EdgeCache) *GraphDrawer {
-	g := &GraphDrawer{Drawer: c, varsOf: varsOf, columns: sync.OnceValue(c.planColumns)}
+func (dr *Drawer) ForGraph(varsOf func(state int) []trace.Var, changesBetween func(from, to int) []trace.Change, cache *EdgeCache) *GraphDrawer {
+	g := &GraphDrawer{Drawer: dr, varsOf: varsOf, columns: sync.OnceValue(dr.planColumns)}
 	g.changed = cacheByEdge(cache, func(from, to int) []trackedValue {
-		return c.changedValues(changesBetween(from, to))
+		return dr.changedValues(changesBetween(from, to))
 	})
 	g.losses = cacheByEdge(cache, func(from, to int) []frontLoss {
-		return c.lossesOfStep(g.columns(), changesBetween(from, to))
+		return dr.lossesOfStep(g.columns(), changesBetween(from, to))
 	})
 	return g
 }

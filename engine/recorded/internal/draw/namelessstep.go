@@ -25,8 +25,8 @@ type namelessStep struct {
 // NameStep returns a name for a step from its unpacked changes, such as "s2 receives Vote from s1" or
 // "s2: role → leader". It returns "" if the step only changes hidden variables, or source, which is the variable
 // that names other steps. source may be nil.
-func (c *Drawer) NameStep(changes []trace.Change, step Step, source *infer.NameSource) string {
-	return namelessStep{Drawer: c, Step: step, changes: changes, ranking: c.newRanking(step)}.describe(source)
+func (dr *Drawer) NameStep(changes []trace.Change, step Step, source *infer.NameSource) string {
+	return namelessStep{Drawer: dr, Step: step, changes: changes, ranking: dr.newRanking(step)}.describe(source)
 }
 
 func (s namelessStep) describe(source *infer.NameSource) string {

@@ -25,8 +25,8 @@ func (s smallestChange) pathFrom(variable string) string {
 
 // selectionIn returns a selection of a member of a value, without its key. It may look at all keys of the value,
 // so call it once for all members.
-func (c *Drawer) selectionIn(parent value.Value) selection {
-	hasFields := parent.Kind == value.Record && !c.IsKeyedByProcesses(parent)
+func (dr *Drawer) selectionIn(parent value.Value) selection {
+	hasFields := parent.Kind == value.Record && !dr.IsKeyedByProcesses(parent)
 	return selection{parent: &parent, isField: hasFields}
 }
 

@@ -27,14 +27,14 @@ func isPicture(v value.Value) bool {
 }
 
 // svgPicture returns the drawing of a state, or "".
-func (c *Drawer) svgPicture(vars []trace.Var) string {
+func (dr *Drawer) svgPicture(vars []trace.Var) string {
 	i := slices.IndexFunc(vars, func(v trace.Var) bool { return isPicture(v.Value) })
 	if i < 0 {
 		return ""
 	}
 	text := strings.TrimSpace(vars[i].Value.Text)
 	if trace.IsSVGFragment(vars[i].Value) {
-		return "<svg" + svgNamespace + c.svgFrame() + ">" + text + "</svg>"
+		return "<svg" + svgNamespace + dr.svgFrame() + ">" + text + "</svg>"
 	}
 	if head, _, _ := strings.Cut(text, ">"); !strings.Contains(head, "xmlns") {
 		text = "<svg" + svgNamespace + text[len("<svg"):]

@@ -64,9 +64,9 @@ type ranking struct {
 	movesMessage bool // it sends, receives, loses or duplicates a message
 }
 
-func (c *Drawer) newRanking(step Step) ranking {
+func (dr *Drawer) newRanking(step Step) ranking {
 	moves := func(t engine.Transit) bool { return slices.Contains(namedPhases, t.Phase) }
-	return ranking{drawer: c, isFailure: step.IsFailure, movesMessage: slices.ContainsFunc(step.Transits, moves)}
+	return ranking{drawer: dr, isFailure: step.IsFailure, movesMessage: slices.ContainsFunc(step.Transits, moves)}
 }
 
 // A rank is the place of a change in a ranking.
@@ -167,23 +167,23 @@ type selection struct {
 }
 
 // smallestChanges yields the changes inside a value, in the order of its members.
-func (c *Drawer) smallestChanges(m trace.MemberPair) iter.Seq[smallestChange] {
-	return func(yield func(smallestChange) bool) { c.yieldSmallestChanges(m, nil, yield) }
+func (dr *Drawer) smallestChanges(m trace.MemberPair) iter.Seq[smallestChange] {
+	return func(yield func(smallestChange) bool) { dr.yieldSmallestChanges(m, nil, yield) }
 }
 
 // yieldSmallestChanges yields the changes inside the member at the end of way. It returns false once yield has.
-func (c *Drawer) yieldSmallestChanges(m trace.MemberPair, path []selection, yield func(smallestChange) bool) bool {
+func (dr *Drawer) yieldSmallestChanges(m trace.MemberPair, path []selection, yield func(smallestChange) bool) bool {
 	switch changeKind(m) {
 	case nested.Unchanged:
 		return true
 	case nested.ChangedInside:
-		step := c.selectionIn(m.After)
+		step := dr.selectionIn(m.After)
 		for _, inner := range trace.PairMembers(m.Before, m.After) {
 			if inner.Before.Equal(inner.After) {
 				continue
 			}
 			step.key = inner.Key
-			if !c.yieldSmallestChanges(inner, append(slices.Clip(path), step), yield) {
+			if !dr.yieldSmallestChanges(inner, append(slices.Clip(path), step), yield) {
 				return false
 			}
 		}

@@ -19,22 +19,22 @@ type TraceDrawer struct {
 }
 
 // ForTrace returns a drawer for the states of the layout's own trace.
-func (c *Drawer) ForTrace() *TraceDrawer {
-	t := c.Trace
-	r := &TraceDrawer{Drawer: c}
+func (dr *Drawer) ForTrace() *TraceDrawer {
+	t := dr.Trace
+	r := &TraceDrawer{Drawer: dr}
 	r.log = sync.OnceValue(func() changeLog {
 		log := changeLog{}
 		for from := range t.StepCount() {
 			to, _, _ := t.Successor(from)
-			log.addStep(from+1, c.changedValues(t.ChangesBetween(from, to)))
+			log.addStep(from+1, dr.changedValues(t.ChangesBetween(from, to)))
 		}
 		return log
 	})
 	r.columns = sync.OnceValues(func() ([]*columnPlan, []frontLosses) {
-		columns := c.planColumns()
+		columns := dr.planColumns()
 		return columns, findFrontLosses(columns, t.StepCount(), func(step int) []frontLoss {
 			to, _, _ := t.Successor(step - 1)
-			return c.lossesOfStep(columns, t.ChangesBetween(step-1, to))
+			return dr.lossesOfStep(columns, t.ChangesBetween(step-1, to))
 		})
 	})
 	return r

@@ -26,32 +26,32 @@ type form struct {
 
 // measureForms returns the form of each variable. For a per-process variable, the form describes one process's
 // part. For a channel, it describes the list of messages at one node.
-func (c *Drawer) measureForms() map[string]*form {
+func (dr *Drawer) measureForms() map[string]*form {
 	forms := map[string]*form{}
-	for i, v := range c.Trace.States[0].Vars {
+	for i, v := range dr.Trace.States[0].Vars {
 		f := &form{}
-		ch := c.Channels[v.Name]
+		ch := dr.Channels[v.Name]
 		forms[v.Name] = f
 		values := 0
-		c.Trace.EachValue(i, func(now value.Value) {
+		dr.Trace.EachValue(i, func(now value.Value) {
 			now = now.Expanded()
 			values++
 			f.isConstant = values == 1
 			switch {
 			case ch != nil:
-				for _, own := range c.MessagesByHolder(ch, now) {
+				for _, own := range dr.MessagesByHolder(ch, now) {
 					bodies := value.Value{Kind: value.Set}
 					for _, l := range own {
 						bodies.Items = append(bodies.Items, l.Body)
 					}
-					c.widenForm(f, bodies)
+					dr.widenForm(f, bodies)
 				}
-			case c.IsPerProcess[v.Name]:
+			case dr.IsPerProcess[v.Name]:
 				for _, part := range now.Items {
-					c.widenForm(f, part)
+					dr.widenForm(f, part)
 				}
 			default:
-				c.widenForm(f, now)
+				dr.widenForm(f, now)
 			}
 		})
 	}
@@ -59,9 +59,9 @@ func (c *Drawer) measureForms() map[string]*form {
 }
 
 // widenForm widens a form so that it covers a value, and returns the measures of that value.
-func (c *Drawer) widenForm(f *form, v value.Value) (depth, leaves, width int) {
+func (dr *Drawer) widenForm(f *form, v value.Value) (depth, leaves, width int) {
 	kind := v.Kind
-	if c.IsKeyedByProcesses(v) {
+	if dr.IsKeyedByProcesses(v) {
 		kind = value.Map
 	}
 	leaves = 1
@@ -72,7 +72,7 @@ func (c *Drawer) widenForm(f *form, v value.Value) (depth, leaves, width int) {
 		width = 2
 	}
 	for i, item := range v.Items {
-		d, l, w := c.widenForm(f.ensureMemberForm(kind, v, i), item)
+		d, l, w := dr.widenForm(f.ensureMemberForm(kind, v, i), item)
 		depth = max(depth, d+1)
 		leaves += l
 		width += w + 2

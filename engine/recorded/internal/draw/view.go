@@ -13,28 +13,28 @@ import (
 
 // View returns a panel for each process that has values, and one for what they share. vars are
 // the variables as the file has them.
-func (c *Drawer) View(vars []trace.Var) engine.View {
-	isHidden := func(v trace.Var) bool { return c.hidden[c.Wrappers.OriginalVariable(v.Name)] }
-	unpacked := slices.DeleteFunc(slices.Clone(c.Wrappers.Unpack(vars)), isHidden)
-	view := engine.View{Picture: c.svgPicture(unpacked), Aliases: c.aliasPanels(vars)}
-	for _, name := range c.Names {
-		view.Panels = append(view.Panels, c.newPanel(name))
+func (dr *Drawer) View(vars []trace.Var) engine.View {
+	isHidden := func(v trace.Var) bool { return dr.hidden[dr.Wrappers.OriginalVariable(v.Name)] }
+	unpacked := slices.DeleteFunc(slices.Clone(dr.Wrappers.Unpack(vars)), isHidden)
+	view := engine.View{Picture: dr.svgPicture(unpacked), Aliases: dr.aliasPanels(vars)}
+	for _, name := range dr.Names {
+		view.Panels = append(view.Panels, dr.newPanel(name))
 	}
-	rest := c.newPanel(infer.NoProcess)
+	rest := dr.newPanel(infer.NoProcess)
 	for _, v := range unpacked {
 		switch {
-		case c.IsPerProcess[v.Name]:
-			for i, part := range c.SplitByProcess(v.Value) {
-				if c.HasCell(v.Name, c.Names[i]) {
-					c.addCell(view.Panels[i], v.Name, c.Spell(v.Name, part))
+		case dr.IsPerProcess[v.Name]:
+			for i, part := range dr.SplitByProcess(v.Value) {
+				if dr.HasCell(v.Name, dr.Names[i]) {
+					dr.addCell(view.Panels[i], v.Name, dr.Spell(v.Name, part))
 				}
 			}
 		case !isPicture(v.Value):
-			c.addCell(rest, v.Name, v.Value)
+			dr.addCell(rest, v.Name, v.Value)
 		}
 	}
-	view.Panels = slices.DeleteFunc(view.Panels, func(p engine.Panel) bool { return c.IsSilentProcess(p.Title) })
-	if !c.Trace.NamesProcesses() {
+	view.Panels = slices.DeleteFunc(view.Panels, func(p engine.Panel) bool { return dr.IsSilentProcess(p.Title) })
+	if !dr.Trace.NamesProcesses() {
 		assignPanelKinds(view.Panels)
 	}
 	if len(rest.Tables[0].Cells) > 0 || len(view.Panels) == 0 {
@@ -62,48 +62,48 @@ func assignPanelKinds(panels []engine.Panel) {
 }
 
 // aliasPanels returns the cells that an earlier revision had and this one lacks, or nil if there are none.
-func (c *Drawer) aliasPanels(vars []trace.Var) (panels []engine.Panel) {
+func (dr *Drawer) aliasPanels(vars []trace.Var) (panels []engine.Panel) {
 	add := func(process, variable string, v value.Value) {
-		i := slices.IndexFunc(panels, func(p engine.Panel) bool { return p.Key == c.ProcessKey(process) })
+		i := slices.IndexFunc(panels, func(p engine.Panel) bool { return p.Key == dr.ProcessKey(process) })
 		if i < 0 {
 			i = len(panels)
-			panels = append(panels, c.newPanel(process))
+			panels = append(panels, dr.newPanel(process))
 		}
-		c.addCell(panels[i], variable, v)
+		dr.addCell(panels[i], variable, v)
 	}
 	for _, v := range vars {
-		if c.hidden[v.Name] {
+		if dr.hidden[v.Name] {
 			continue
 		}
-		c.EachFormerCell(v, add)
+		dr.EachFormerCell(v, add)
 	}
 	return panels
 }
 
 // changedViews returns the views before and after a step, with only the cells that the changes affect. The wrappers
 // in changes must already be unpacked.
-func (c *Drawer) changedViews(changes []trace.Change) (before, after engine.View) {
+func (dr *Drawer) changedViews(changes []trace.Change) (before, after engine.View) {
 	panels := map[int][2]engine.Panel{}
 	pair := func(at int, name string) [2]engine.Panel {
 		if _, ok := panels[at]; !ok {
-			panels[at] = [2]engine.Panel{c.newPanel(name), c.newPanel(name)}
+			panels[at] = [2]engine.Panel{dr.newPanel(name), dr.newPanel(name)}
 		}
 		return panels[at]
 	}
 	for _, change := range changes {
-		if c.hidden[c.Wrappers.OriginalVariable(change.Name)] {
+		if dr.hidden[dr.Wrappers.OriginalVariable(change.Name)] {
 			continue
 		}
-		if c.IsPerProcess[change.Name] {
+		if dr.IsPerProcess[change.Name] {
 			for _, part := range trace.ChangedParts(change.Before, change.After) {
-				p := pair(c.Positions[part.Name], part.Name)
-				c.addCell(p[0], change.Name, c.Spell(change.Name, part.Before))
-				c.addCell(p[1], change.Name, c.Spell(change.Name, part.After))
+				p := pair(dr.Positions[part.Name], part.Name)
+				dr.addCell(p[0], change.Name, dr.Spell(change.Name, part.Before))
+				dr.addCell(p[1], change.Name, dr.Spell(change.Name, part.After))
 			}
 		} else {
 			for i, v := range []value.Value{change.Before, change.After} {
 				if !isPicture(v) {
-					c.addCell(pair(len(c.Names), infer.NoProcess)[i], change.Name, v)
+					dr.addCell(pair(len(dr.Names), infer.NoProcess)[i], change.Name, v)
 				}
 			}
 		}
@@ -115,11 +115,11 @@ func (c *Drawer) changedViews(changes []trace.Change) (before, after engine.View
 	return before, after
 }
 
-func (c *Drawer) newPanel(process string) engine.Panel {
+func (dr *Drawer) newPanel(process string) engine.Panel {
 	if process == infer.NoProcess {
-		return engine.Panel{Key: trace.SharedKey, Kind: trace.SharedKey, Title: c.SharedTitle(), Tables: []engine.Table{{}}}
+		return engine.Panel{Key: trace.SharedKey, Kind: trace.SharedKey, Title: dr.SharedTitle(), Tables: []engine.Table{{}}}
 	}
-	return engine.Panel{Key: c.ProcessKey(process), Kind: "process", Title: process, Tables: []engine.Table{{}}}
+	return engine.Panel{Key: dr.ProcessKey(process), Kind: "process", Title: process, Tables: []engine.Table{{}}}
 }
 
 func (d *Drawer) addCell(p engine.Panel, name string, v value.Value) {

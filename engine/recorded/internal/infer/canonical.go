@@ -11,22 +11,22 @@ import (
 // findReorderedVariables returns the variables in which two processes, in some state, have equal values that are
 // written differently. An example is a record with its fields in another order. Outputs compare the texts of cells,
 // so these variables are shown in canonical form. All other variables stay as the file has them.
-func (c *Layout) findReorderedVariables() map[string]bool {
+func (lay *Layout) findReorderedVariables() map[string]bool {
 	reordered := map[string]bool{}
 	current := map[string][]value.Value{}
-	for state := range c.Trace.States {
-		vars := c.Trace.States[state].Vars
-		if c.Trace.Journal != nil && state > 0 {
-			vars = c.Trace.VarsChangedByLine(state)
+	for state := range lay.Trace.States {
+		vars := lay.Trace.States[state].Vars
+		if lay.Trace.Journal != nil && state > 0 {
+			vars = lay.Trace.VarsChangedByLine(state)
 		}
 		for _, v := range vars {
-			if !c.IsPerProcess[v.Name] || reordered[v.Name] {
+			if !lay.IsPerProcess[v.Name] || reordered[v.Name] {
 				continue
 			}
 			if current[v.Name] == nil {
-				current[v.Name] = make([]value.Value, min(len(c.Names), trace.MaxGuessedProcesses))
+				current[v.Name] = make([]value.Value, min(len(lay.Names), trace.MaxGuessedProcesses))
 			}
-			for _, part := range c.updateParts(current[v.Name], v.Value) {
+			for _, part := range lay.updateParts(current[v.Name], v.Value) {
 				if hasOtherSpelling(current[v.Name], part) {
 					reordered[v.Name] = true
 				}
@@ -37,9 +37,9 @@ func (c *Layout) findReorderedVariables() map[string]bool {
 }
 
 // updateParts stores the parts of v by the position of their process, and returns those that are new.
-func (c *Layout) updateParts(parts []value.Value, v value.Value) (updated []value.Value) {
+func (lay *Layout) updateParts(parts []value.Value, v value.Value) (updated []value.Value) {
 	for i, name := range v.Parts() {
-		if at, ok := c.Positions[name]; ok && at < len(parts) && !isSpelledAlike(parts[at], v.Items[i]) {
+		if at, ok := lay.Positions[name]; ok && at < len(parts) && !isSpelledAlike(parts[at], v.Items[i]) {
 			parts[at] = v.Items[i]
 			updated = append(updated, parts[at])
 		}
@@ -75,8 +75,8 @@ func compareSpellings(a, b value.Value) int {
 
 // Spell returns one process's part of a variable in the form that is shown. That is the canonical form if two
 // processes ever write equal values of the variable differently.
-func (c *Layout) Spell(variable string, part value.Value) value.Value {
-	if c.reordered[variable] {
+func (lay *Layout) Spell(variable string, part value.Value) value.Value {
+	if lay.reordered[variable] {
 		return sortMembers(part.Expanded())
 	}
 	return part

@@ -43,15 +43,15 @@ func Guess(t *trace.Trace) *Layout {
 	return guess
 }
 
-// Corrected returns the layout with the corrections that a setup chooses. c must be a guess. It is returned itself if
+// Corrected returns the layout with the corrections that a setup chooses. lay must be a guess. It is returned itself if
 // the setup corrects nothing.
-func (c *Layout) Corrected(u engine.Setup) *Layout {
+func (lay *Layout) Corrected(u engine.Setup) *Layout {
 	choice := layoutChoice{processes: chosenProcesses(u), messages: chosenMessages(u)}
 	if choice.processes == "" && len(choice.messages) == 0 {
-		return c
+		return lay
 	}
-	chosen := newLayout(c.Original, choice)
-	chosen.naming = c.naming
+	chosen := newLayout(lay.Original, choice)
+	chosen.naming = lay.naming
 	return chosen
 }
 
@@ -90,44 +90,44 @@ func newLayout(t *trace.Trace, choice layoutChoice) *Layout {
 }
 
 // addSilentProcesses adds processes of a log that have no line of their own.
-func (c *Layout) addSilentProcesses(names []string) {
+func (lay *Layout) addSilentProcesses(names []string) {
 	for _, name := range names {
-		c.Positions[name] = len(c.Names)
-		c.Names = append(slices.Clip(c.Names), name)
+		lay.Positions[name] = len(lay.Names)
+		lay.Names = append(slices.Clip(lay.Names), name)
 	}
 }
 
 // IsSilentProcess reports whether a process has no values, and only occurs in messages.
-func (c *Layout) IsSilentProcess(name string) bool {
-	if c.Trace.NamesProcesses() {
-		return c.Positions[name] >= len(c.Trace.Journal.Processes)
+func (lay *Layout) IsSilentProcess(name string) bool {
+	if lay.Trace.NamesProcesses() {
+		return lay.Positions[name] >= len(lay.Trace.Journal.Processes)
 	}
-	return !c.Owners[name]
+	return !lay.Owners[name]
 }
 
 // findProcessVariables records which variables each process has a part of.
-func (c *Layout) findProcessVariables() {
-	c.parts = map[processVariable]bool{}
-	c.Owners = map[string]bool{}
-	for i, v := range c.Trace.States[0].Vars {
-		if !c.IsPerProcess[v.Name] {
+func (lay *Layout) findProcessVariables() {
+	lay.parts = map[processVariable]bool{}
+	lay.Owners = map[string]bool{}
+	for i, v := range lay.Trace.States[0].Vars {
+		if !lay.IsPerProcess[v.Name] {
 			continue
 		}
-		for _, process := range c.Trace.Keys[i] {
-			c.parts[processVariable{variable: v.Name, process: process}] = true
-			c.Owners[process] = true
+		for _, process := range lay.Trace.Keys[i] {
+			lay.parts[processVariable{variable: v.Name, process: process}] = true
+			lay.Owners[process] = true
 		}
 	}
 }
 
 // IsKeyedByProcesses reports whether a value is a record whose fields are all named after
 // processes.
-func (c *Layout) IsKeyedByProcesses(v value.Value) bool {
+func (lay *Layout) IsKeyedByProcesses(v value.Value) bool {
 	if v.Kind != value.Record || len(v.Keys) == 0 {
 		return false
 	}
 	for _, field := range v.Keys {
-		if !c.Has(field.Text) {
+		if !lay.Has(field.Text) {
 			return false
 		}
 	}
@@ -135,9 +135,9 @@ func (c *Layout) IsKeyedByProcesses(v value.Value) bool {
 }
 
 // HasCell reports whether a process has a part of a variable. In a log all have the same cells.
-func (c *Layout) HasCell(variable, process string) bool {
-	if c.Trace.NamesProcesses() {
-		return !c.IsSilentProcess(process)
+func (lay *Layout) HasCell(variable, process string) bool {
+	if lay.Trace.NamesProcesses() {
+		return !lay.IsSilentProcess(process)
 	}
-	return c.parts[processVariable{variable: variable, process: process}]
+	return lay.parts[processVariable{variable: variable, process: process}]
 }

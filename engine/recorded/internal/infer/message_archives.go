@@ -4,30 +4,30 @@ import "slices"
 
 // removeArchives removes the channels that only record past messages, and reports whether there were
 // any. An archive is shared, never shrinks, and stands beside a network that does.
-func (c *Layout) removeArchives() bool {
-	count := len(c.Channels)
-	for name, ch := range c.Channels {
+func (lay *Layout) removeArchives() bool {
+	count := len(lay.Channels)
+	for name, ch := range lay.Channels {
 		mayBeArchive := ch.keys == 0 && ch.keepsAll && ch.role == inNetwork && !ch.isChosen
-		if mayBeArchive && count > 1 && !c.Trace.IsSample && c.recordsNetwork(name) {
-			delete(c.Channels, name)
+		if mayBeArchive && count > 1 && !lay.Trace.IsSample && lay.recordsNetwork(name) {
+			delete(lay.Channels, name)
 		}
 	}
-	return len(c.Channels) < count
+	return len(lay.Channels) < count
 }
 
 // recordsNetwork reports whether a channel grows as messages enter or leave a network, and gains no
 // other message with a receiver.
-func (c *Layout) recordsNetwork(variable string) bool {
+func (lay *Layout) recordsNetwork(variable string) bool {
 	records := false
-	for i := 1; i < len(c.Trace.States); i++ {
-		changes := c.Trace.ChangesBetween(i-1, i)
-		action := c.Trace.States[i].Action
+	for i := 1; i < len(lay.Trace.States); i++ {
+		changes := lay.Trace.ChangesBetween(i-1, i)
+		action := lay.Trace.States[i].Action
 		var added, sent, taken []Message
 		for _, change := range changes {
 			if change.Name == variable {
-				added, _ = c.addedAndRemovedMessages(c.Channels[variable], change)
-			} else if c.mayBeShrinkingNetwork(change.Name) {
-				came, went := c.addedAndRemovedMessages(c.Channels[change.Name], change)
+				added, _ = lay.addedAndRemovedMessages(lay.Channels[variable], change)
+			} else if lay.mayBeShrinkingNetwork(change.Name) {
+				came, went := lay.addedAndRemovedMessages(lay.Channels[change.Name], change)
 				sent = append(sent, came...)
 				taken = append(taken, went...)
 			}
@@ -36,7 +36,7 @@ func (c *Layout) recordsNetwork(variable string) bool {
 		if slices.ContainsFunc(unexplained, func(l Message) bool { return l.to != "" }) {
 			return false
 		}
-		actor := c.ActingProcess(c.WithoutChannelChanges(changes), action)
+		actor := lay.ActingProcess(lay.WithoutChannelChanges(changes), action)
 		// If the actor is the sender, the step may just move the message from its buffer to the network.
 		isHandled := func(l Message) bool { return l.From != actor || isReceiving(action.Name) }
 		notMoved := SubtractMessages(added, taken)
@@ -49,7 +49,7 @@ func (c *Layout) recordsNetwork(variable string) bool {
 
 // mayBeShrinkingNetwork reports whether a variable may be a network from which messages are removed. It ignores
 // the channel's role, because a network whose messages move on to an archive is first mistaken for a buffer.
-func (c *Layout) mayBeShrinkingNetwork(variable string) bool {
-	ch := c.Channels[variable]
+func (lay *Layout) mayBeShrinkingNetwork(variable string) bool {
+	ch := lay.Channels[variable]
 	return ch != nil && !ch.keepsAll && !ch.isStore && !bufferName.MatchString(variable)
 }

@@ -9,20 +9,20 @@ import (
 
 // MessagesByHolder returns the messages in a value of a channel, by the process that shows them. The key "" has those
 // of no process.
-func (c *Layout) MessagesByHolder(ch *Channel, v value.Value) map[string][]Message {
-	letters, _ := c.messagesInChannel(ch, v)
+func (lay *Layout) MessagesByHolder(ch *Channel, v value.Value) map[string][]Message {
+	letters, _ := lay.messagesInChannel(ch, v)
 	return ch.groupByHolder(letters)
 }
 
 // MessagesAroundStep is like MessagesByHolder, for the values before and after a step. A message that the step marks
 // as lost has that mark in was. ok is false if a value does not have the shape of the channel.
-func (c *Layout) MessagesAroundStep(ch *Channel, before, after value.Value) (was, is map[string][]Message, ok bool) {
-	old, wasChannel := c.messagesInChannel(ch, before)
-	now, isChannel := c.messagesInChannel(ch, after)
+func (lay *Layout) MessagesAroundStep(ch *Channel, before, after value.Value) (was, is map[string][]Message, ok bool) {
+	old, wasChannel := lay.messagesInChannel(ch, before)
+	now, isChannel := lay.messagesInChannel(ch, after)
 	if !wasChannel || !isChannel {
 		return nil, nil, false
 	}
-	lost := c.newlyLostMessages(ch, trace.Change{Before: before, After: after})
+	lost := lay.newlyLostMessages(ch, trace.Change{Before: before, After: after})
 	old = SubtractMessages(old, lost)
 	for _, l := range lost {
 		l.mark = lostMark
@@ -32,9 +32,9 @@ func (c *Layout) MessagesAroundStep(ch *Channel, before, after value.Value) (was
 }
 
 // ChangedHolders returns the holder of each message that a step adds to a channel, removes, or marks as lost.
-func (c *Layout) ChangedHolders(ch *Channel, changed trace.Change) (holders []string) {
-	came, went := c.addedAndRemovedMessages(ch, changed)
-	for _, l := range slices.Concat(came, went, c.newlyLostMessages(ch, changed)) {
+func (lay *Layout) ChangedHolders(ch *Channel, changed trace.Change) (holders []string) {
+	came, went := lay.addedAndRemovedMessages(ch, changed)
+	for _, l := range slices.Concat(came, went, lay.newlyLostMessages(ch, changed)) {
 		holders = append(holders, ch.holdingProcess(l))
 	}
 	return holders
@@ -42,20 +42,20 @@ func (c *Layout) ChangedHolders(ch *Channel, changed trace.Change) (holders []st
 
 // ChangedEntries returns the entries that a step adds to a channel, those that it removes, and all that the channel has
 // afterwards. Entries are messages, and the marks that a bag has for lost or used-up messages.
-func (c *Layout) ChangedEntries(ch *Channel, changed trace.Change) (came, went, present []Message) {
-	came, went = withoutRepeatedEntries(c.addedAndRemovedEntries(ch, changed))
-	present, _ = c.entriesInChannel(ch, changed.After)
+func (lay *Layout) ChangedEntries(ch *Channel, changed trace.Change) (came, went, present []Message) {
+	came, went = withoutRepeatedEntries(lay.addedAndRemovedEntries(ch, changed))
+	present, _ = lay.entriesInChannel(ch, changed.After)
 	return came, went, present
 }
 
 // DescribeChannelChange names a message that is added to a channel or removed from it, such as one that waits in its
 // sender's buffer. It returns "" for any other change.
-func (c *Layout) DescribeChannelChange(changed trace.Change) string {
-	ch := c.Channels[changed.Name]
+func (lay *Layout) DescribeChannelChange(changed trace.Change) string {
+	ch := lay.Channels[changed.Name]
 	if ch == nil {
 		return ""
 	}
-	came, went := c.addedAndRemovedMessages(ch, changed)
+	came, went := lay.addedAndRemovedMessages(ch, changed)
 	switch {
 	case len(came) > 0:
 		return describeWithEnds(came[0]) + " added to " + changed.Name

@@ -97,11 +97,11 @@ func visitRecords(v value.Value, depth int, visit func(value.Value)) {
 }
 
 // findChannels finds the variables that hold messages. The reader's choices win over the guess.
-func (c *Layout) findChannels(chosen map[string]bool) {
-	for i, v := range c.Trace.States[0].Vars {
+func (lay *Layout) findChannels(chosen map[string]bool) {
+	for i, v := range lay.Trace.States[0].Vars {
 		for keys := 2; keys >= 0; keys-- {
 			hasPairs := keys == 2 && len(v.Value.Keys) > 0 && v.Value.Keys[0].Kind == value.Sequence
-			if (keys > 0) != (c.IsPerProcess[v.Name] || hasPairs) {
+			if (keys > 0) != (lay.IsPerProcess[v.Name] || hasPairs) {
 				continue
 			}
 			ch := &Channel{name: v.Name, keys: keys, Holders: map[string]bool{}}
@@ -110,32 +110,32 @@ func (c *Layout) findChannels(chosen map[string]bool) {
 			isOutbox := keys == 1 && outboxName.MatchString(v.Name)
 			isInboxBySender := keys == 2 && strings.Contains(strings.ToLower(v.Name), "inbox")
 			ch.reversed = isOutbox || isInboxBySender
-			fits, isLikely := c.surveyChannel(ch, i)
+			fits, isLikely := lay.surveyChannel(ch, i)
 			if !fits || !ch.changes && !isLikely {
 				continue
 			}
-			c.MayBeChannel[v.Name] = true
+			lay.MayBeChannel[v.Name] = true
 			if isOn, isChosen := chosen[v.Name]; isOn || isLikely && !isChosen {
-				c.Channels[v.Name] = ch
+				lay.Channels[v.Name] = ch
 				ch.isChosen = ch.isChosen || isOn
 				break
 			}
 		}
 	}
-	if !c.Trace.IsSample {
-		c.orientTwoKeyChannels()
+	if !lay.Trace.IsSample {
+		lay.orientTwoKeyChannels()
 	}
 	withoutRoles := map[*Channel]Channel{}
-	for _, ch := range c.Channels {
+	for _, ch := range lay.Channels {
 		withoutRoles[ch] = *ch
 	}
-	c.assignChannelRoles()
-	for _, removeSome := range []func() bool{c.removeUnprovenChannels, c.removeArchives} {
+	lay.assignChannelRoles()
+	for _, removeSome := range []func() bool{lay.removeUnprovenChannels, lay.removeArchives} {
 		if removeSome() {
 			for ch, saved := range withoutRoles {
 				*ch = saved
 			}
-			c.assignChannelRoles()
+			lay.assignChannelRoles()
 		}
 	}
 }
@@ -143,38 +143,38 @@ func (c *Layout) findChannels(chosen map[string]bool) {
 // surveyChannel examines a variable in all states, and records in ch what it has seen. fits reports that the
 // variable always has the shape of a channel, and is not always empty. isLikely reports that its name or its values
 // suggest messages.
-func (c *Layout) surveyChannel(ch *Channel, variable int) (fits, isLikely bool) {
-	first := c.Trace.States[0].Vars[variable].Value
+func (lay *Layout) surveyChannel(ch *Channel, variable int) (fits, isLikely bool) {
+	first := lay.Trace.States[0].Vars[variable].Value
 	fits = true
 	hasTypes := false
 	amongPeers := true
 	var last []Message
 	ch.keepsAll = true
-	ch.hasSets = ch.keys == 0 && (first.Kind == value.Set || c.hasRecordSetPerKey(first))
-	c.Trace.EachValue(variable, func(v value.Value) {
+	ch.hasSets = ch.keys == 0 && (first.Kind == value.Set || lay.hasRecordSetPerKey(first))
+	lay.Trace.EachValue(variable, func(v value.Value) {
 		var letters []Message
 		if fits {
-			letters, fits = c.entriesInChannel(ch, v)
+			letters, fits = lay.entriesInChannel(ch, v)
 		}
 		for _, l := range letters {
 			ch.hasEntries = true
-			ch.hasReceiver = ch.hasReceiver || len(c.processesInFields(l.Body, c.ends.Receivers)) > 0
-			ch.hasSender = ch.hasSender || len(c.processesInFields(l.Body, c.ends.Senders)) > 0
+			ch.hasReceiver = ch.hasReceiver || len(lay.processesInFields(l.Body, lay.ends.Receivers)) > 0
+			ch.hasSender = ch.hasSender || len(lay.processesInFields(l.Body, lay.ends.Senders)) > 0
 			if _, hasType := trace.FindMessageField(l.Body, trace.TypeFields); hasType && ch.keys == 2 {
 				hasTypes = true
-				amongPeers = amongPeers && c.arePeers(l.From, l.to)
+				amongPeers = amongPeers && lay.arePeers(l.From, l.to)
 			}
 			ch.Holders[ch.holdingProcess(l)] = true
 			ch.marksLosses = ch.marksLosses || l.mark == lostMark
 		}
 		letters = removeNonMessages(letters)
-		ch.keepsAll = ch.keepsAll && (c.Trace.IsSample || len(SubtractMessages(last, letters)) == 0)
+		ch.keepsAll = ch.keepsAll && (lay.Trace.IsSample || len(SubtractMessages(last, letters)) == 0)
 		ch.changes = ch.changes || !v.Equal(first)
 		last = letters
 	})
-	hasChosenSender := ch.hasSender && c.ends.IsNamed && !slices.Equal(c.ends.Senders, trace.SenderFields)
+	hasChosenSender := ch.hasSender && lay.ends.IsNamed && !slices.Equal(lay.ends.Senders, trace.SenderFields)
 	ch.isChosen = ch.isChosen || hasChosenSender
-	mayShrink := !ch.keepsAll || c.Trace.IsSample // records that are never removed may be the rows of a table
+	mayShrink := !ch.keepsAll || lay.Trace.IsSample // records that are never removed may be the rows of a table
 	isTypedQueue := hasTypes && amongPeers && mayShrink
 	isKeyedWithSender := ch.keys > 0 && ch.hasSender
 	hasSigns := ch.isChosen || ch.hasReceiver || isKeyedWithSender || isTypedQueue
@@ -182,25 +182,25 @@ func (c *Layout) surveyChannel(ch *Channel, variable int) (fits, isLikely bool) 
 }
 
 // arePeers reports whether two processes have a variable in common, so that they are of one kind.
-func (c *Layout) arePeers(a, b string) bool {
-	return slices.ContainsFunc(c.Trace.States[0].Vars, func(v trace.Var) bool {
-		return c.parts[processVariable{variable: v.Name, process: a}] && c.parts[processVariable{variable: v.Name, process: b}]
+func (lay *Layout) arePeers(a, b string) bool {
+	return slices.ContainsFunc(lay.Trace.States[0].Vars, func(v trace.Var) bool {
+		return lay.parts[processVariable{variable: v.Name, process: a}] && lay.parts[processVariable{variable: v.Name, process: b}]
 	})
 }
 
 // orientTwoKeyChannels decides which key is the sender in a channel such as msgs[a][b]. It swaps sender and
 // receiver if the supposed receiver adds messages more often than the supposed sender.
-func (c *Layout) orientTwoKeyChannels() {
+func (lay *Layout) orientTwoKeyChannels() {
 	votes := map[*Channel]int{}
-	for i := 1; i < len(c.Trace.States) && len(c.Channels) > 0; i++ {
-		changes := c.Trace.ChangesBetween(i-1, i)
-		actor := c.ActingProcess(c.WithoutChannelChanges(changes), c.Trace.States[i].Action)
+	for i := 1; i < len(lay.Trace.States) && len(lay.Channels) > 0; i++ {
+		changes := lay.Trace.ChangesBetween(i-1, i)
+		actor := lay.ActingProcess(lay.WithoutChannelChanges(changes), lay.Trace.States[i].Action)
 		for _, change := range changes {
-			ch := c.Channels[change.Name]
+			ch := lay.Channels[change.Name]
 			if ch == nil || ch.keys != 2 {
 				continue
 			}
-			came, _ := c.addedAndRemovedMessages(ch, change)
+			came, _ := lay.addedAndRemovedMessages(ch, change)
 			for _, l := range came {
 				if l.to == actor && l.From != actor {
 					votes[ch]++
@@ -210,61 +210,61 @@ func (c *Layout) orientTwoKeyChannels() {
 			}
 		}
 	}
-	for i, v := range c.Trace.States[0].Vars {
-		if ch := c.Channels[v.Name]; votes[ch] > 0 {
+	for i, v := range lay.Trace.States[0].Vars {
+		if ch := lay.Channels[v.Name]; votes[ch] > 0 {
 			ch.reversed = !ch.reversed
 			ch.Holders = map[string]bool{}
-			c.surveyChannel(ch, i)
+			lay.surveyChannel(ch, i)
 		}
 	}
 }
 
 // WithoutChannelChanges returns the changes of the variables that hold no messages.
-func (c *Layout) WithoutChannelChanges(changes []trace.Change) []trace.Change {
-	return slices.DeleteFunc(slices.Clone(changes), func(change trace.Change) bool { return c.Channels[change.Name] != nil })
+func (lay *Layout) WithoutChannelChanges(changes []trace.Change) []trace.Change {
+	return slices.DeleteFunc(slices.Clone(changes), func(change trace.Change) bool { return lay.Channels[change.Name] != nil })
 }
 
 // messagesInChannel lists the messages in a value of a channel. It returns false if the value has
 // another shape.
-func (c *Layout) messagesInChannel(ch *Channel, v value.Value) ([]Message, bool) {
-	all, ok := c.entriesInChannel(ch, v)
+func (lay *Layout) messagesInChannel(ch *Channel, v value.Value) ([]Message, bool) {
+	all, ok := lay.entriesInChannel(ch, v)
 	return removeNonMessages(all), ok
 }
 
 // entriesInChannel is like messagesInChannel, but includes the entries of a bag whose count is not
 // positive.
-func (c *Layout) entriesInChannel(ch *Channel, v value.Value) ([]Message, bool) {
+func (lay *Layout) entriesInChannel(ch *Channel, v value.Value) ([]Message, bool) {
 	var all []Message
-	ok := c.collectMessages(ch, v, nil, &all)
+	ok := lay.collectMessages(ch, v, nil, &all)
 	return all, ok
 }
 
 // hasRecordSetPerKey reports whether a value has a set of records for each of some keys, such as
 // rounds.
-func (c *Layout) hasRecordSetPerKey(v value.Value) bool {
+func (lay *Layout) hasRecordSetPerKey(v value.Value) bool {
 	return v.Kind != value.Set && len(v.Items) > 0 && !slices.ContainsFunc(v.Items, func(item value.Value) bool {
-		if c.hasRecordSetPerKey(item) {
+		if lay.hasRecordSetPerKey(item) {
 			return false
 		}
 		hasOtherMembers := len(item.Items) > 0 && item.Items[0].Kind != value.Record
-		return !c.mayBeSet(item) || hasOtherMembers
+		return !lay.mayBeSet(item) || hasOtherMembers
 	})
 }
 
 // mayBeSet reports whether a value is a set. In TLC's JSON, which writes sets as arrays, a sequence may be a set
 // too.
-func (c *Layout) mayBeSet(v value.Value) bool {
-	return v.Kind == value.Set || v.Kind == value.Sequence && c.Trace.LacksSets
+func (lay *Layout) mayBeSet(v value.Value) bool {
+	return v.Kind == value.Set || v.Kind == value.Sequence && lay.Trace.LacksSets
 }
 
 // collectMessages appends to all the messages in v, which is reached through keys. It returns false
 // if v does not have the shape of the channel.
-func (c *Layout) collectMessages(ch *Channel, v value.Value, keys []string, all *[]Message) bool {
+func (lay *Layout) collectMessages(ch *Channel, v value.Value, keys []string, all *[]Message) bool {
 	switch {
 	case v.Kind == value.None:
 		return true
 	case len(keys) >= ch.keys:
-		return len(keys) == ch.keys && c.collectMessagesOfRoute(ch, v, ch.routeFromKeys(keys), all)
+		return len(keys) == ch.keys && lay.collectMessagesOfRoute(ch, v, ch.routeFromKeys(keys), all)
 	case !v.HasMembers() || v.Kind == value.Set:
 		return false
 	case len(keys) > 0 && v.Kind == value.Sequence && len(v.Items) < 2: // too short to have a member per process
@@ -275,25 +275,25 @@ func (c *Layout) collectMessages(ch *Channel, v value.Value, keys []string, all 
 		if v.Kind == value.Map && len(v.Keys[i].Items) == 2 {
 			more = []string{v.Keys[i].Items[0].Name(), v.Keys[i].Items[1].Name()}
 		}
-		if !c.Has(more[0]) || !c.Has(more[len(more)-1]) || !c.collectMessages(ch, item, slices.Concat(keys, more), all) {
+		if !lay.Has(more[0]) || !lay.Has(more[len(more)-1]) || !lay.collectMessages(ch, item, slices.Concat(keys, more), all) {
 			return false
 		}
 	}
 	return true
 }
 
-func (c *Layout) collectMessagesOfRoute(ch *Channel, v value.Value, route Message, all *[]Message) bool {
-	beginsWithProcess := func() bool { return v.Kind == value.Map && !trace.IsNumber(v.PartName(0)) && c.Has(v.PartName(0)) }
-	if c.hasRecordSetPerKey(v) && !c.IsKeyedByProcesses(v) && !beginsWithProcess() {
+func (lay *Layout) collectMessagesOfRoute(ch *Channel, v value.Value, route Message, all *[]Message) bool {
+	beginsWithProcess := func() bool { return v.Kind == value.Map && !trace.IsNumber(v.PartName(0)) && lay.Has(v.PartName(0)) }
+	if lay.hasRecordSetPerKey(v) && !lay.IsKeyedByProcesses(v) && !beginsWithProcess() {
 		for i, item := range v.Items {
 			inner := route
 			inner.Selector += v.Selector(i)
-			c.collectMessagesOfRoute(ch, item, inner, all)
+			lay.collectMessagesOfRoute(ch, item, inner, all)
 		}
 		return true
 	}
 	if v.Kind != value.Set && v.Kind != value.Sequence && v.Kind != value.Map {
-		return c.Trace.LacksSets && v.Kind == value.Record && len(v.Items) == 0 // an empty bag
+		return lay.Trace.LacksSets && v.Kind == value.Record && len(v.Items) == 0 // an empty bag
 	}
 	for i, body := range v.Items {
 		l := route
@@ -315,11 +315,11 @@ func (c *Layout) collectMessagesOfRoute(ch *Channel, v value.Value, route Messag
 				l.Copies = 1
 			}
 		}
-		l.comparable = c.comparableBody(l.Body)
-		if from := c.processesInFields(l.Body, c.ends.Senders); len(from) == 1 {
+		l.comparable = lay.comparableBody(l.Body)
+		if from := lay.processesInFields(l.Body, lay.ends.Senders); len(from) == 1 {
 			l.From = from[0]
 		}
-		receivers := c.processesInFields(l.Body, c.ends.Receivers)
+		receivers := lay.processesInFields(l.Body, lay.ends.Receivers)
 		if len(receivers) == 0 || len(receivers) > 1 && l.to != "" {
 			receivers = []string{l.to}
 		}
@@ -346,15 +346,15 @@ func (ch *Channel) routeFromKeys(keys []string) Message {
 }
 
 // processesInFields returns the processes that a message names in one of the fields.
-func (c *Layout) processesInFields(message value.Value, fields []string) []string {
+func (lay *Layout) processesInFields(message value.Value, fields []string) []string {
 	field, ok := trace.FindMessageField(message, fields)
 	members := field.Items
-	if ok && !c.mayBeSet(field) {
+	if ok && !lay.mayBeSet(field) {
 		members = []value.Value{field}
 	}
 	var names []string
 	for _, member := range members {
-		if c.Has(member.Name()) {
+		if lay.Has(member.Name()) {
 			names = append(names, member.Name())
 		}
 	}

@@ -18,13 +18,13 @@ type layoutChoice struct {
 
 // MessageSettings returns a setting for each variable that has the shape of a channel. The note of
 // its first choice has the guess.
-func (c *Layout) MessageSettings() (all []engine.Switch) {
-	for i, v := range c.Trace.States[0].Vars {
-		if !c.MayBeChannel[v.Name] || len(all) >= maxMessageSettings && c.Channels[v.Name] == nil {
+func (lay *Layout) MessageSettings() (all []engine.Switch) {
+	for i, v := range lay.Trace.States[0].Vars {
+		if !lay.MayBeChannel[v.Name] || len(all) >= maxMessageSettings && lay.Channels[v.Name] == nil {
 			continue
 		}
 		guess := engine.Option{Key: "auto", Title: "found in the file", Note: guessedNo}
-		if c.Channels[v.Name] != nil {
+		if lay.Channels[v.Name] != nil {
 			guess.Note = guessedYes
 		}
 		all = append(all, engine.Switch{

@@ -23,10 +23,10 @@ type fillers struct {
 
 // removeUnprovenChannels removes the per-process channels for which the trace has no evidence that they hold
 // messages. It reports whether it removed any.
-func (c *Layout) removeUnprovenChannels() bool {
+func (lay *Layout) removeUnprovenChannels() bool {
 	doubtful := map[*Channel]*fillers{}
 	hasSharedNetwork := false
-	for _, ch := range c.Channels {
+	for _, ch := range lay.Channels {
 		hasSharedNetwork = hasSharedNetwork || ch.keys == 0 && ch.role == inNetwork
 		hasEvidence := ch.isChosen || ch.hasReceiver || ch.isStore
 		needsEvidence := ch.keys > 0 && (ch.role == inNetwork || ch.role == wasRead)
@@ -34,23 +34,23 @@ func (c *Layout) removeUnprovenChannels() bool {
 			doubtful[ch] = &fillers{}
 		}
 	}
-	for i := 1; i < len(c.Trace.States) && len(doubtful) > 0 && !c.Trace.IsSample; i++ {
-		c.observeFillers(i, doubtful)
+	for i := 1; i < len(lay.Trace.States) && len(doubtful) > 0 && !lay.Trace.IsSample; i++ {
+		lay.observeFillers(i, doubtful)
 	}
-	count := len(c.Channels)
-	for name, ch := range c.Channels {
-		if f := doubtful[ch]; f != nil && !c.isProven(ch, *f, hasSharedNetwork) {
-			delete(c.Channels, name)
+	count := len(lay.Channels)
+	for name, ch := range lay.Channels {
+		if f := doubtful[ch]; f != nil && !lay.isProven(ch, *f, hasSharedNetwork) {
+			delete(lay.Channels, name)
 		}
 	}
-	return len(c.Channels) < count
+	return len(lay.Channels) < count
 }
 
-func (c *Layout) isProven(ch *Channel, f fillers, hasSharedNetwork bool) bool {
+func (lay *Layout) isProven(ch *Channel, f fillers, hasSharedNetwork bool) bool {
 	switch {
 	case ch.role == wasRead:
-		return f.fromNetwork || c.Trace.IsSample || !hasSharedNetwork
-	case c.Trace.IsSample: // it has no steps to look at
+		return f.fromNetwork || lay.Trace.IsSample || !hasSharedNetwork
+	case lay.Trace.IsSample: // it has no steps to look at
 		return !hasSharedNetwork || ch.keys == 2
 	case f.other:
 		return true
@@ -64,36 +64,36 @@ func (c *Layout) isProven(ch *Channel, f fillers, hasSharedNetwork bool) bool {
 }
 
 // observeFillers notes who adds to the doubtful channels in the step that leads to a state.
-func (c *Layout) observeFillers(state int, doubtful map[*Channel]*fillers) {
-	changes := c.Trace.ChangesBetween(state-1, state)
+func (lay *Layout) observeFillers(state int, doubtful map[*Channel]*fillers) {
+	changes := lay.Trace.ChangesBetween(state-1, state)
 	came := map[*Channel][]Message{}
 	takers := map[string]bool{}
 	for _, change := range changes {
-		switch ch := c.Channels[change.Name]; {
+		switch ch := lay.Channels[change.Name]; {
 		case doubtful[ch] != nil:
-			came[ch], _ = c.addedAndRemovedMessages(ch, change)
+			came[ch], _ = lay.addedAndRemovedMessages(ch, change)
 		case ch != nil && ch.role == inNetwork:
-			_, went := c.addedAndRemovedMessages(ch, change)
+			_, went := lay.addedAndRemovedMessages(ch, change)
 			for _, l := range went {
 				takers[l.to] = l.to != ""
 			}
 		}
 	}
-	own := c.WithoutChannelChanges(changes)
-	actor := c.ActingProcess(own, c.Trace.States[state].Action)
-	changed := c.ChangedProcesses(own)
+	own := lay.WithoutChannelChanges(changes)
+	actor := lay.ActingProcess(own, lay.Trace.States[state].Action)
+	changed := lay.ChangedProcesses(own)
 	if len(changed) == 1 { // in Count(sender, receiver), the first argument is not the actor
 		actor = changed[0]
 	}
-	isSending := sendingWord.MatchString(spaceWords(c.Trace.States[state].Action.Name))
+	isSending := sendingWord.MatchString(spaceWords(lay.Trace.States[state].Action.Name))
 	for ch, letters := range came {
 		f := doubtful[ch]
 		if ch.role == wasRead && !f.fromNetwork {
-			find := c.newNetworkLookup(c.Trace.VarsAt(state - 1))
+			find := lay.newNetworkLookup(lay.Trace.VarsAt(state - 1))
 			f.fromNetwork = slices.ContainsFunc(letters, func(l Message) bool { _, ok := find(l); return ok })
 		}
 		for _, l := range letters {
-			isSentByOther := isSending || l.From != "" && c.IsSilentProcess(l.From)
+			isSentByOther := isSending || l.From != "" && lay.IsSilentProcess(l.From)
 			changesOnlyShared := l.From == "" && len(changed) == 0 && len(own) > 0
 			switch {
 			case takers[l.to]:

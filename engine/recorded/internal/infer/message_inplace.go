@@ -11,8 +11,8 @@ import (
 
 // messagesReadInPlace returns the messages that the actor of a step reads and leaves in the network:
 // those that the action has as arguments, or else the one that fits the step best.
-func (c *Layout) messagesReadInPlace(m stateStep, actor string, t channelTraffic) []Message {
-	if actor == NoProcess || len(c.Channels) == 0 {
+func (lay *Layout) messagesReadInPlace(m stateStep, actor string, t channelTraffic) []Message {
+	if actor == NoProcess || len(lay.Channels) == 0 {
 		return nil
 	}
 	moved := slices.Concat(t.came, t.went, t.queued, t.lost, t.read)
@@ -21,12 +21,12 @@ func (c *Layout) messagesReadInPlace(m stateStep, actor string, t channelTraffic
 		if !strings.HasPrefix(arg, "[") {
 			continue
 		}
-		body := c.comparableBody(trace.ParseOrOpaque(arg))
+		body := lay.comparableBody(trace.ParseOrOpaque(arg))
 		hasBody := func(l Message) bool { return l.comparable.Equal(body) }
 		if slices.ContainsFunc(moved, hasBody) {
 			continue
 		}
-		readable := c.readableMessages(m.before(), actor, func(*Channel) bool { return true })
+		readable := lay.readableMessages(m.before(), actor, func(*Channel) bool { return true })
 		if i := slices.IndexFunc(readable, hasBody); i >= 0 {
 			read = append(read, readable[i])
 		}
@@ -35,15 +35,15 @@ func (c *Layout) messagesReadInPlace(m stateStep, actor string, t channelTraffic
 	if len(read) > 0 || hasTakenMessage {
 		return read
 	}
-	return c.findCopiedMessage(m, actor, slices.Concat(t.came, t.queued))
+	return lay.findCopiedMessage(m, actor, slices.Concat(t.came, t.queued))
 }
 
 // readableMessages returns one copy of each broadcast in the network, and of each message to the
 // actor in the channels that isSearched accepts.
-func (c *Layout) readableMessages(vars []trace.Var, actor string, isSearched func(*Channel) bool) (all []Message) {
+func (lay *Layout) readableMessages(vars []trace.Var, actor string, isSearched func(*Channel) bool) (all []Message) {
 	for _, v := range vars {
-		if ch := c.Channels[v.Name]; ch != nil && ch.role == inNetwork {
-			letters, _ := c.messagesInChannel(ch, v.Value)
+		if ch := lay.Channels[v.Name]; ch != nil && ch.role == inNetwork {
+			letters, _ := lay.messagesInChannel(ch, v.Value)
 			for _, l := range letters {
 				l.Copies = 1
 				isBroadcast := l.to == ""
@@ -59,15 +59,15 @@ func (c *Layout) readableMessages(vars []trace.Var, actor string, isSearched fun
 // findCopiedMessage returns the message whose content the actor takes into its own values. It returns
 // none if several fit equally well. A number or a truth value may be equal by chance. Such values
 // count only in an action with a name like ReceiveVote, which says that a message is received.
-func (c *Layout) findCopiedMessage(m stateStep, actor string, sent []Message) []Message {
+func (lay *Layout) findCopiedMessage(m stateStep, actor string, sent []Message) []Message {
 	// Messages are read in place from one shared network that keeps them all. A sample has no
 	// consecutive states, so it cannot show that none is removed.
-	neverShrinks := func(ch *Channel) bool { return ch.keepsAll && ch.keys == 0 && !c.Trace.IsSample }
+	neverShrinks := func(ch *Channel) bool { return ch.keepsAll && ch.keys == 0 && !lay.Trace.IsSample }
 	hasBroadcasts := func(ch *Channel) bool { return ch.Holders[""] } // a broadcast has no receiver
-	if !c.hasChannel(hasBroadcasts) && !c.hasChannel(neverShrinks) {
+	if !lay.hasChannel(hasBroadcasts) && !lay.hasChannel(neverShrinks) {
 		return nil
 	}
-	evidence := c.newReceiptEvidence(m, actor)
+	evidence := lay.newReceiptEvidence(m, actor)
 	gained := evidence.gained[actor]
 	args := map[string]bool{}
 	if gained == nil {
@@ -78,7 +78,7 @@ func (c *Layout) findCopiedMessage(m stateStep, actor string, sent []Message) []
 	}
 	before := m.before()
 	action := spaceWords(m.action.Name)
-	readable := c.readableMessages(before, actor, neverShrinks)
+	readable := lay.readableMessages(before, actor, neverShrinks)
 	isTypeNamed := false
 	if receivingWord.MatchString(action) {
 		named := slices.DeleteFunc(slices.Clone(readable), func(l Message) bool { return !namesTypeOf(action, l) })
@@ -87,7 +87,7 @@ func (c *Layout) findCopiedMessage(m stateStep, actor string, sent []Message) []
 			readable = named
 		}
 	} else {
-		gained = c.foreignValues(gained, args, actor, before, sent)
+		gained = lay.foreignValues(gained, args, actor, before, sent)
 		args = nil
 	}
 	var best []Message
@@ -111,8 +111,8 @@ func (c *Layout) findCopiedMessage(m stateStep, actor string, sent []Message) []
 	return best
 }
 
-func (c *Layout) hasChannel(is func(*Channel) bool) bool {
-	for _, ch := range c.Channels {
+func (lay *Layout) hasChannel(is func(*Channel) bool) bool {
+	for _, ch := range lay.Channels {
 		if ch.role == inNetwork && is(ch) {
 			return true
 		}
@@ -133,10 +133,10 @@ func namesTypeOf(action string, l Message) bool {
 
 // foreignValues returns the values in gained that the actor must have got from elsewhere. These are names that it
 // did not have before, did not get as arguments, and does not send in this step.
-func (c *Layout) foreignValues(gained, args map[string]bool, actor string, before []trace.Var, sent []Message) map[string]bool {
+func (lay *Layout) foreignValues(gained, args map[string]bool, actor string, before []trace.Var, sent []Message) map[string]bool {
 	own := map[string]bool{"TRUE": true, "FALSE": true}
 	for _, v := range before {
-		if c.IsPerProcess[v.Name] && c.Channels[v.Name] == nil {
+		if lay.IsPerProcess[v.Name] && lay.Channels[v.Name] == nil {
 			part, _ := v.Value.Part(actor)
 			collectGainedValues(own, trace.MemberPair{After: part})
 		}
@@ -147,7 +147,7 @@ func (c *Layout) foreignValues(gained, args map[string]bool, actor string, befor
 	foreign := map[string]bool{}
 	for text := range gained {
 		isKnown := own[text] || args[text]
-		isProcess := c.Has(text)
+		isProcess := lay.Has(text)
 		mayMatchByChance := trace.IsNumber(text) || trace.IsPlaceholderName(text) || isProcess
 		foreign[text] = !isKnown && !mayMatchByChance
 	}
@@ -155,8 +155,8 @@ func (c *Layout) foreignValues(gained, args map[string]bool, actor string, befor
 }
 
 // comparableBody returns a message in the form in which it is compared with others.
-func (c *Layout) comparableBody(body value.Value) value.Value {
-	if c.Trace.LacksSets {
+func (lay *Layout) comparableBody(body value.Value) value.Value {
+	if lay.Trace.LacksSets {
 		return asInJSON(body)
 	}
 	return body

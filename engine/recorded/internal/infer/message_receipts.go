@@ -25,24 +25,24 @@ type receiptEvidence struct {
 	endFields   []string
 }
 
-func (c *Layout) newReceiptEvidence(m stateStep, actor string) receiptEvidence {
+func (lay *Layout) newReceiptEvidence(m stateStep, actor string) receiptEvidence {
 	r := receiptEvidence{
-		layout:      c,
+		layout:      lay,
 		action:      m.action.Name,
 		actor:       actor,
 		sharedGains: map[string]bool{},
 		gained:      map[string]map[string]bool{},
-		endFields:   slices.Concat(c.ends.Senders, c.ends.Receivers),
+		endFields:   slices.Concat(lay.ends.Senders, lay.ends.Receivers),
 	}
 	if faultName.MatchString(m.action.Name) || discardingName.MatchString(m.action.Name) {
 		return r
 	}
-	own := c.WithoutChannelChanges(m.changes)
-	r.changed = c.ChangedProcesses(own)
+	own := lay.WithoutChannelChanges(m.changes)
+	r.changed = lay.ChangedProcesses(own)
 	r.isForAll = exchangingName.MatchString(m.action.Name)
 	r.changed = r.changed[:min(len(r.changed), trace.MaxGuessedProcesses)]
 	for _, change := range own {
-		if !c.IsPerProcess[change.Name] {
+		if !lay.IsPerProcess[change.Name] {
 			r.noteSharedGains(change)
 			continue
 		}

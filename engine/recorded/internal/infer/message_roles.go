@@ -53,11 +53,11 @@ func (ch *Channel) DescribeRole() string {
 
 // assignChannelRoles finds the channels that are not the network. These are a sender's buffer, whose messages
 // move on to another channel, and variables that record lost or received messages.
-func (c *Layout) assignChannelRoles() {
-	forwards, takes := c.findForwardedAndTaken()
-	vars := c.Trace.States[0].Vars
+func (lay *Layout) assignChannelRoles() {
+	forwards, takes := lay.findForwardedAndTaken()
+	vars := lay.Trace.States[0].Vars
 	for _, v := range vars {
-		ch := c.Channels[v.Name]
+		ch := lay.Channels[v.Name]
 		if ch == nil || !ch.keepsAll {
 			continue
 		}
@@ -72,24 +72,24 @@ func (c *Layout) assignChannelRoles() {
 		if bufferName.MatchString(v.Name) {
 			return false
 		}
-		if ch := c.Channels[v.Name]; ch != nil {
+		if ch := lay.Channels[v.Name]; ch != nil {
 			return ch.role == inNetwork
 		}
 		// A network that stays empty was not recognized as a channel.
 		return hasNetworkName(v.Name) && v.Value.HasMembers() && len(v.Value.Items) == 0
 	})
 	for i, v := range vars {
-		ch := c.Channels[v.Name]
+		ch := lay.Channels[v.Name]
 		if ch == nil || ch.role != inNetwork || takes[ch] {
 			continue
 		}
 		if forwards[ch] || (hasNetwork && bufferName.MatchString(v.Name)) {
 			ch.role = inBuffer
 			ch.Holders = map[string]bool{}
-			c.surveyChannel(ch, i)
+			lay.surveyChannel(ch, i)
 		}
 	}
-	c.markReceiverStores()
+	lay.markReceiverStores()
 }
 
 // arrivals says where the messages that enter a channel come from.
@@ -100,8 +100,8 @@ type arrivals struct {
 
 // markReceiverStores finds the variables in which processes keep messages that they took from the network, whatever
 // the variables are called. In such a variable, every message from another process was in the network before.
-func (c *Layout) markReceiverStores() {
-	all := c.observeArrivals()
+func (lay *Layout) markReceiverStores() {
+	all := lay.observeArrivals()
 	isStore := func(ch *Channel) bool {
 		if ch.role != inNetwork {
 			return ch.role == wasRead
@@ -129,11 +129,11 @@ func (c *Layout) markReceiverStores() {
 }
 
 // observeArrivals returns the arrivals of each channel that gets messages.
-func (c *Layout) observeArrivals() map[*Channel]*arrivals {
+func (lay *Layout) observeArrivals() map[*Channel]*arrivals {
 	all := map[*Channel]*arrivals{}
-	for i := 1; i < len(c.Trace.States) && len(c.Channels) > 1 && !c.Trace.IsSample; i++ {
-		for _, change := range c.Trace.ChangesBetween(i-1, i) {
-			ch := c.Channels[change.Name]
+	for i := 1; i < len(lay.Trace.States) && len(lay.Channels) > 1 && !lay.Trace.IsSample; i++ {
+		for _, change := range lay.Trace.ChangesBetween(i-1, i) {
+			ch := lay.Channels[change.Name]
 			if ch == nil || ch.role == inBuffer || ch.role == wasLost {
 				continue
 			}
@@ -143,14 +143,14 @@ func (c *Layout) observeArrivals() map[*Channel]*arrivals {
 			if all[ch] == nil {
 				all[ch] = &arrivals{from: map[*Channel]bool{}}
 			}
-			came, _ := c.addedAndRemovedMessages(ch, change)
+			came, _ := lay.addedAndRemovedMessages(ch, change)
 			came = slices.DeleteFunc(came, func(l Message) bool { return l.From == l.to && l.to != "" }) // a vote for itself
 			isRecord := readName.MatchString(change.Name) && !unreadName.MatchString(change.Name)
 			for _, l := range came {
 				all[ch].isFresh = all[ch].isFresh || !isRecord && !strings.HasPrefix(l.Selector, "["+l.to+"]")
 			}
 			if len(came) > 0 && (!all[ch].isFresh || ch.role == wasRead) {
-				c.noteSourceChannels(ch, all[ch], came, c.Trace.VarsAt(i-1))
+				lay.noteSourceChannels(ch, all[ch], came, lay.Trace.VarsAt(i-1))
 			}
 		}
 	}
@@ -158,11 +158,11 @@ func (c *Layout) observeArrivals() map[*Channel]*arrivals {
 }
 
 // noteSourceChannels notes the other channels that had some messages in the state before they came.
-func (c *Layout) noteSourceChannels(ch *Channel, a *arrivals, came []Message, before []trace.Var) {
+func (lay *Layout) noteSourceChannels(ch *Channel, a *arrivals, came []Message, before []trace.Var) {
 	isFound := make([]bool, len(came))
 	for _, v := range before {
-		if other := c.Channels[v.Name]; other != nil && other != ch && other.role == inNetwork {
-			find := c.newNetworkLookup([]trace.Var{v})
+		if other := lay.Channels[v.Name]; other != nil && other != ch && other.role == inNetwork {
+			find := lay.newNetworkLookup([]trace.Var{v})
 			for i, l := range came {
 				if _, ok := find(l); ok {
 					isFound[i] = true
@@ -176,17 +176,17 @@ func (c *Layout) noteSourceChannels(ch *Channel, a *arrivals, came []Message, be
 
 // findForwardedAndTaken returns two sets of channels. From a channel in forwards, a sender moves its own messages
 // to another channel. From a channel in takes, a receiver removes messages.
-func (c *Layout) findForwardedAndTaken() (forwards, takes map[*Channel]bool) {
+func (lay *Layout) findForwardedAndTaken() (forwards, takes map[*Channel]bool) {
 	forwards = map[*Channel]bool{}
 	takes = map[*Channel]bool{}
-	for i := 1; i < len(c.Trace.States) && len(c.Channels) > 1 && !c.Trace.IsSample; i++ {
-		changes := c.Trace.ChangesBetween(i-1, i)
-		actor := c.ActingProcess(c.WithoutChannelChanges(changes), c.Trace.States[i].Action)
+	for i := 1; i < len(lay.Trace.States) && len(lay.Channels) > 1 && !lay.Trace.IsSample; i++ {
+		changes := lay.Trace.ChangesBetween(i-1, i)
+		actor := lay.ActingProcess(lay.WithoutChannelChanges(changes), lay.Trace.States[i].Action)
 		var came []Message
 		went := map[*Channel][]Message{}
 		for _, change := range changes {
-			if ch := c.Channels[change.Name]; ch != nil {
-				in, out := c.addedAndRemovedMessages(ch, change)
+			if ch := lay.Channels[change.Name]; ch != nil {
+				in, out := lay.addedAndRemovedMessages(ch, change)
 				came = append(came, in...)
 				went[ch] = out
 			}

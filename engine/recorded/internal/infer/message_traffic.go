@@ -34,25 +34,25 @@ type channelTraffic struct {
 	queued     []Message // added to their sender's buffer
 }
 
-func (c *Layout) collectChannelTraffic(changes []trace.Change, before func() []trace.Var) channelTraffic {
+func (lay *Layout) collectChannelTraffic(changes []trace.Change, before func() []trace.Var) channelTraffic {
 	var t channelTraffic
 	for _, change := range changes {
-		ch := c.Channels[change.Name]
+		ch := lay.Channels[change.Name]
 		if ch == nil {
 			continue
 		}
-		switch in, out := c.addedAndRemovedMessages(ch, change); ch.role {
+		switch in, out := lay.addedAndRemovedMessages(ch, change); ch.role {
 		case inNetwork:
 			t.came = append(t.came, in...)
 			t.went = append(t.went, out...)
-			t.lost = append(t.lost, c.newlyLostMessages(ch, change)...)
+			t.lost = append(t.lost, lay.newlyLostMessages(ch, change)...)
 		case inBuffer:
 			t.queued = append(t.queued, in...)
 		case wasLost:
 			t.lost = append(t.lost, in...)
 		case wasRead:
 			if ch.isStore { // a vote for itself may never have been sent
-				wasSent := c.newNetworkLookup(before())
+				wasSent := lay.newNetworkLookup(before())
 				in = slices.DeleteFunc(in, func(l Message) bool { _, ok := wasSent(l); return !ok })
 			}
 			t.read = append(t.read, in...)
@@ -67,10 +67,10 @@ func (c *Layout) collectChannelTraffic(changes []trace.Change, before func() []t
 
 // faultFromCounter returns "Drop" or "Duplicate" if a step changes a counter of that fault, or else "".
 // Specifications use such counters to bound their faults, and often have a single action for all faults.
-func (c *Layout) faultFromCounter(changes []trace.Change) string {
+func (lay *Layout) faultFromCounter(changes []trace.Change) string {
 	for _, outer := range changes {
 		parts := []trace.Change{outer}
-		if outer.After.Kind == value.Record && !c.IsPerProcess[outer.Name] {
+		if outer.After.Kind == value.Record && !lay.IsPerProcess[outer.Name] {
 			parts = trace.ChangedParts(outer.Before, outer.After)
 		}
 		for _, part := range parts {
@@ -89,11 +89,11 @@ func (c *Layout) faultFromCounter(changes []trace.Change) string {
 }
 
 // newlyLostMessages returns the messages that a step marks as lost in a bag.
-func (c *Layout) newlyLostMessages(ch *Channel, change trace.Change) []Message {
+func (lay *Layout) newlyLostMessages(ch *Channel, change trace.Change) []Message {
 	if !ch.marksLosses {
 		return nil
 	}
-	came, _ := c.addedAndRemovedEntries(ch, change)
+	came, _ := lay.addedAndRemovedEntries(ch, change)
 	var lost []Message
 	for _, l := range came {
 		if l.mark == lostMark {
@@ -106,20 +106,20 @@ func (c *Layout) newlyLostMessages(ch *Channel, change trace.Change) []Message {
 
 // InterpretStep returns the process that takes a step, or NoProcess, and what happens to messages
 // in it. changes and the variables before the step must be unpacked.
-func (c *Layout) InterpretStep(action trace.Action, changes []trace.Change, before func() []trace.Var) (actor string, transits []engine.Transit) {
+func (lay *Layout) InterpretStep(action trace.Action, changes []trace.Change, before func() []trace.Var) (actor string, transits []engine.Transit) {
 	m := stateStep{action, changes, before}
-	t := c.collectChannelTraffic(m.changes, m.before)
-	m.action.Name = cmp.Or(c.faultFromCounter(m.changes), m.action.Name)
+	t := lay.collectChannelTraffic(m.changes, m.before)
+	m.action.Name = cmp.Or(lay.faultFromCounter(m.changes), m.action.Name)
 	wasSent := func(Message) (Message, bool) { return Message{}, false }
 	if len(t.lost)+len(t.read) > 0 || duplicatingName.MatchString(m.action.Name) {
-		wasSent = c.newNetworkLookup(m.before())
+		wasSent = lay.newNetworkLookup(m.before())
 	}
 	for _, l := range SubtractMessages(t.lost, t.came) {
 		if _, ok := wasSent(l); !ok { // it is lost as it is sent
 			t.came = append(t.came, l)
 		}
 	}
-	actor = c.findActor(m, slices.Concat(t.came, t.queued), slices.Concat(t.went, t.read))
+	actor = lay.findActor(m, slices.Concat(t.came, t.queued), slices.Concat(t.went, t.read))
 	add := func(l Message, phase engine.Phase, id string) {
 		transit := newTransit(l, phase)
 		transit.ID = id
@@ -130,8 +130,8 @@ func (c *Layout) InterpretStep(action trace.Action, changes []trace.Change, befo
 		senders[l.From] = true
 	}
 	noted := slices.Concat(t.lost, t.read)
-	receipts := sync.OnceValue(func() receiptEvidence { return c.newReceiptEvidence(m, actor) })
-	for _, l := range slices.Concat(SubtractMessages(t.went, withNetworkReceivers(noted, wasSent)), c.messagesReadInPlace(m, actor, t)) {
+	receipts := sync.OnceValue(func() receiptEvidence { return lay.newReceiptEvidence(m, actor) })
+	for _, l := range slices.Concat(SubtractMessages(t.went, withNetworkReceivers(noted, wasSent)), lay.messagesReadInPlace(m, actor, t)) {
 		id := l.id()
 		phase := phaseOfRemovedMessage(l, actor, m.action.Name)
 		takers := receipts().receiversOf(l, phase == engine.Received)
@@ -195,14 +195,14 @@ func phaseOfRemovedMessage(l Message, actor, action string) engine.Phase {
 }
 
 // MessagesInFlight returns the messages in the network of a state.
-func (c *Layout) MessagesInFlight(vars []trace.Var) (all []engine.Transit) {
+func (lay *Layout) MessagesInFlight(vars []trace.Var) (all []engine.Transit) {
 	for _, v := range vars {
-		if ch := c.Channels[v.Name]; ch != nil && ch.role == inNetwork {
-			letters, _ := c.messagesInChannel(ch, v.Value)
+		if ch := lay.Channels[v.Name]; ch != nil && ch.role == inNetwork {
+			letters, _ := lay.messagesInChannel(ch, v.Value)
 			for _, l := range letters {
 				t := newTransit(l, engine.Sent)
-				t.From = c.ProcessKey(t.From)
-				t.To = c.ProcessKey(t.To)
+				t.From = lay.ProcessKey(t.From)
+				t.To = lay.ProcessKey(t.To)
 				t.ID = l.id()
 				all = append(all, slices.Repeat([]engine.Transit{t}, min(l.Copies, maxCopies))...)
 			}
@@ -213,12 +213,12 @@ func (c *Layout) MessagesInFlight(vars []trace.Var) (all []engine.Transit) {
 
 // newNetworkLookup returns a function that finds a message in the network of a state, also as a
 // broadcast.
-func (c *Layout) newNetworkLookup(vars []trace.Var) func(Message) (Message, bool) {
+func (lay *Layout) newNetworkLookup(vars []trace.Var) func(Message) (Message, bool) {
 	var all []Message
 	var ids []value.Value
 	for _, v := range vars {
-		if ch := c.Channels[v.Name]; ch != nil && ch.role == inNetwork {
-			letters, _ := c.messagesInChannel(ch, v.Value)
+		if ch := lay.Channels[v.Name]; ch != nil && ch.role == inNetwork {
+			letters, _ := lay.messagesInChannel(ch, v.Value)
 			for _, l := range letters {
 				all = append(all, l)
 				ids = append(ids, l.identityValue())
@@ -237,9 +237,9 @@ func (c *Layout) newNetworkLookup(vars []trace.Var) func(Message) (Message, bool
 }
 
 // KnownTransits returns the transits whose sender and receiver are both processes.
-func (c *Layout) KnownTransits(transits []engine.Transit) (known []engine.Transit) {
+func (lay *Layout) KnownTransits(transits []engine.Transit) (known []engine.Transit) {
 	for _, t := range transits {
-		if c.Has(t.From) && c.Has(t.To) {
+		if lay.Has(t.From) && lay.Has(t.To) {
 			known = append(known, t)
 		}
 	}

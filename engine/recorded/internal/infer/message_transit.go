@@ -35,12 +35,12 @@ func newTransit(l Message, phase engine.Phase) engine.Transit {
 
 // findActor returns the process that takes a step. The best evidence is PlusCal's pc, then an
 // argument whose own variables change, then the messages.
-func (c *Layout) findActor(m stateStep, came, went []Message) string {
-	if atLabel := c.findActorByPC(m); atLabel != "" {
+func (lay *Layout) findActor(m stateStep, came, went []Message) string {
+	if atLabel := lay.findActorByPC(m); atLabel != "" {
 		return atLabel
 	}
-	own := c.WithoutChannelChanges(m.changes)
-	changed := c.ChangedProcesses(own)
+	own := lay.WithoutChannelChanges(m.changes)
+	changed := lay.ChangedProcesses(own)
 	for _, arg := range m.action.ArgumentsAndPicks() {
 		if slices.Contains(changed, arg) {
 			return arg
@@ -51,12 +51,12 @@ func (c *Layout) findActor(m stateStep, came, went []Message) string {
 	switch {
 	case slices.Equal(changed, []string{receiver}) && !faultName.MatchString(m.action.Name):
 		return receiver
-	case receiver != "" && isReceiving(m.action.Name) && c.isReceiverCertain(went[0], changed, m.action):
+	case receiver != "" && isReceiving(m.action.Name) && lay.isReceiverCertain(went[0], changed, m.action):
 		return receiver
 	case sender != "" && !faultName.MatchString(m.action.Name):
 		return sender
 	}
-	return c.ActingProcess(own, m.action)
+	return lay.ActingProcess(own, m.action)
 }
 
 func isReceiving(action string) bool {
@@ -65,35 +65,35 @@ func isReceiving(action string) bool {
 
 // isReceiverCertain reports whether the receiver of a message that leaves the network is known well
 // enough to be blamed for the step. changed are the processes whose own values change.
-func (c *Layout) isReceiverCertain(l Message, changed []string, a trace.Action) bool {
+func (lay *Layout) isReceiverCertain(l Message, changed []string, a trace.Action) bool {
 	switch {
-	case len(c.processesInFields(l.Body, c.Trace.EndFields().Receivers)) > 0, slices.Contains(changed, l.to):
+	case len(lay.processesInFields(l.Body, lay.Trace.EndFields().Receivers)) > 0, slices.Contains(changed, l.to):
 		return true
 	case len(changed) > 0:
 		return false
 	}
 	// If no field names the receiver, the message was removed from the receiver's own collection.
-	return !c.hasGuessedReceiver(l) || slices.Contains(a.ArgumentsAndPicks(), l.to)
+	return !lay.hasGuessedReceiver(l) || slices.Contains(a.ArgumentsAndPicks(), l.to)
 }
 
 // hasGuessedReceiver reports whether the receiver of a message is in a field that neither has a usual
 // name nor was given.
-func (c *Layout) hasGuessedReceiver(l Message) bool {
-	return len(c.processesInFields(l.Body, c.ends.Receivers)) > 0 && len(c.processesInFields(l.Body, c.Trace.EndFields().Receivers)) == 0
+func (lay *Layout) hasGuessedReceiver(l Message) bool {
+	return len(lay.processesInFields(l.Body, lay.ends.Receivers)) > 0 && len(lay.processesInFields(l.Body, lay.Trace.EndFields().Receivers)) == 0
 }
 
 // findActorByPC returns the only process whose pc moves, or else the only one whose pc has the name
 // of the action. It is empty if there is none.
-func (c *Layout) findActorByPC(m stateStep) string {
-	if c.keyVariable != "pc" {
+func (lay *Layout) findActorByPC(m stateStep) string {
+	if lay.keyVariable != "pc" {
 		return ""
 	}
-	found := c.ChangedProcesses(slices.DeleteFunc(slices.Clone(m.changes), func(c trace.Change) bool { return c.Name != "pc" }))
+	found := lay.ChangedProcesses(slices.DeleteFunc(slices.Clone(m.changes), func(c trace.Change) bool { return c.Name != "pc" }))
 	if len(found) == 0 {
 		vars := m.before()
-		for i, label := range c.SplitByProcess(vars[slices.IndexFunc(vars, func(v trace.Var) bool { return v.Name == "pc" })].Value) {
+		for i, label := range lay.SplitByProcess(vars[slices.IndexFunc(vars, func(v trace.Var) bool { return v.Name == "pc" })].Value) {
 			if label.Text == m.action.Name {
-				found = append(found, c.Names[i])
+				found = append(found, lay.Names[i])
 			}
 		}
 	}
@@ -114,16 +114,16 @@ func commonSenderOrReceiver(letters []Message, end func(Message) string) string 
 
 // addedAndRemovedMessages returns the messages that a step adds to a channel, and those that it
 // takes out.
-func (c *Layout) addedAndRemovedMessages(ch *Channel, change trace.Change) (came, went []Message) {
-	came, went = c.addedAndRemovedEntries(ch, change)
+func (lay *Layout) addedAndRemovedMessages(ch *Channel, change trace.Change) (came, went []Message) {
+	came, went = lay.addedAndRemovedEntries(ch, change)
 	return removeNonMessages(came), removeNonMessages(went)
 }
 
 // addedAndRemovedEntries is like addedAndRemovedMessages, but keeps the entries of a bag (a map from
 // message to count) whose count is zero or negative. Such entries mark used-up or lost messages.
-func (c *Layout) addedAndRemovedEntries(ch *Channel, change trace.Change) (came, went []Message) {
-	before, wasChannel := c.entriesInChannel(ch, change.Before)
-	after, isChannel := c.entriesInChannel(ch, change.After)
+func (lay *Layout) addedAndRemovedEntries(ch *Channel, change trace.Change) (came, went []Message) {
+	before, wasChannel := lay.entriesInChannel(ch, change.Before)
+	after, isChannel := lay.entriesInChannel(ch, change.After)
 	if !wasChannel || !isChannel {
 		return nil, nil
 	}

@@ -28,7 +28,7 @@ type keyedVariable struct {
 
 // keyedVariables returns the variables of a trace that have several keys, and then such fields of its wrappers.
 // Those with stable keys come first, so that the limit on choices never drops one that a link may name.
-func (c *Layout) keyedVariables(t *trace.Trace) (all []keyedVariable) {
+func (lay *Layout) keyedVariables(t *trace.Trace) (all []keyedVariable) {
 	listed := map[string]bool{}
 	add := func(from *trace.Trace, firstNumber int) {
 		for i, v := range from.States[0].Vars {
@@ -40,31 +40,31 @@ func (c *Layout) keyedVariables(t *trace.Trace) (all []keyedVariable) {
 	}
 	add(t, 1)
 	add(withChangingKeys(t), 1)
-	if len(c.Wrappers) > 0 {
-		add(withChangingKeys(c.Trace), 1+len(t.Keys))
+	if len(lay.Wrappers) > 0 {
+		add(withChangingKeys(lay.Trace), 1+len(t.Keys))
 	}
 	return all
 }
 
-// ProcessSetting returns the setting with which a reader chooses the processes. c must be the guessed layout. The
+// ProcessSetting returns the setting with which a reader chooses the processes. lay must be the guessed layout. The
 // first choice is the guess. Each other choice has a Note only if it is plausible.
-func (c *Layout) ProcessSetting() engine.Switch {
-	variables := c.keyedVariables(c.Original)
-	guess := engine.Option{Key: "auto", Title: "found in the file", Note: c.describeGuess(variables), Members: listFirstKeys(c.Names)}
+func (lay *Layout) ProcessSetting() engine.Switch {
+	variables := lay.keyedVariables(lay.Original)
+	guess := engine.Option{Key: "auto", Title: "found in the file", Note: lay.describeGuess(variables), Members: listFirstKeys(lay.Names)}
 	none := engine.Option{Key: "none", Title: "no processes"}
-	if c.mayHaveNoProcesses {
-		none.Note = "if " + listFirstKeys(c.Names) + " are only data"
+	if lay.mayHaveNoProcesses {
+		none.Note = "if " + listFirstKeys(lay.Names) + " are only data"
 	}
-	if c.Original.NamesProcesses() {
+	if lay.Original.NamesProcesses() {
 		none.Members = "each line is the whole system's state"
 	}
-	if c.Original.MayHaveWholeStates {
+	if lay.Original.MayHaveWholeStates {
 		none.Note = none.Members
 	}
 	choices := []engine.Option{guess, none}
 	for _, v := range variables[:min(len(variables), maxChoices-len(choices))] {
 		choice := engine.Option{Key: v.choice, Title: keysTitlePrefix + v.Name, Members: listFirstKeys(v.keys)}
-		if c.isPlausible(v) {
+		if lay.isPlausible(v) {
 			choice.Note = choice.Members
 		}
 		choices = append(choices, choice)
@@ -74,19 +74,19 @@ func (c *Layout) ProcessSetting() engine.Switch {
 
 // describeGuess says where the guessed processes come from. It names those that are not keys of their variable,
 // because the choice of that variable lacks them.
-func (c *Layout) describeGuess(variables []keyedVariable) string {
+func (lay *Layout) describeGuess(variables []keyedVariable) string {
 	switch {
-	case c.keyVariable == "" && len(c.Names) == 0:
+	case lay.keyVariable == "" && len(lay.Names) == 0:
 		return "the file names no process"
-	case c.keyVariable == "":
+	case lay.keyVariable == "":
 		return "the senders and receivers of messages"
 	}
-	source := keysTitlePrefix + c.keyVariable
-	i := slices.IndexFunc(variables, func(v keyedVariable) bool { return v.Name == c.keyVariable })
+	source := keysTitlePrefix + lay.keyVariable
+	i := slices.IndexFunc(variables, func(v keyedVariable) bool { return v.Name == lay.keyVariable })
 	if i < 0 {
 		return source
 	}
-	others := slices.DeleteFunc(slices.Clone(c.Names), func(name string) bool { return slices.Contains(variables[i].keys, name) })
+	others := slices.DeleteFunc(slices.Clone(lay.Names), func(name string) bool { return slices.Contains(variables[i].keys, name) })
 	if len(others) == 0 {
 		return source
 	}
@@ -94,19 +94,19 @@ func (c *Layout) describeGuess(variables []keyedVariable) string {
 }
 
 // isPlausible reports whether the keys of a variable might be the processes instead of those that were guessed.
-func (c *Layout) isPlausible(v keyedVariable) bool {
+func (lay *Layout) isPlausible(v keyedVariable) bool {
 	if len(v.keys) > maxClusterSize {
 		return false
 	}
-	if slices.ContainsFunc(v.keys, c.Has) { // they overlap the guess, and may be a part of it, such as servers without clients
-		return len(v.keys) < len(c.Names) && slices.ContainsFunc(c.formerGuesses, func(former ProcessSet) bool {
-			return former.keyVariable == v.Name && len(former.Names) < len(c.Names)
+	if slices.ContainsFunc(v.keys, lay.Has) { // they overlap the guess, and may be a part of it, such as servers without clients
+		return len(v.keys) < len(lay.Names) && slices.ContainsFunc(lay.formerGuesses, func(former ProcessSet) bool {
+			return former.keyVariable == v.Name && len(former.Names) < len(lay.Names)
 		})
 	}
-	if trace.IsNumber(v.keys[0]) && len(c.Names) > 0 { // beside named processes, numbers count slots or rounds
+	if trace.IsNumber(v.keys[0]) && len(lay.Names) > 0 { // beside named processes, numbers count slots or rounds
 		return false
 	}
-	return c.mayJoin[v.Name] || c.wasSplit(v.Name) || v.isFunctionOfRecords()
+	return lay.mayJoin[v.Name] || lay.wasSplit(v.Name) || v.isFunctionOfRecords()
 }
 
 // isFunctionOfRecords reports whether a variable has a record for each of its keys from the start.

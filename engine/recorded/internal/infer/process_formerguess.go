@@ -9,13 +9,13 @@ import (
 // Earlier releases guessed other processes for some traces. Scripts and notes name the cells and places of those
 // guesses, so this file repeats them. Its results must not change.
 
-// compareWithFormerGuesses sets c.formerGuesses and c.guessRevision. t is the trace with only its stable keys.
-func (c *Layout) compareWithFormerGuesses(t *trace.Trace, candidates []*processCandidate, e nameEvidence) {
+// compareWithFormerGuesses sets lay.formerGuesses and lay.guessRevision. t is the trace with only its stable keys.
+func (lay *Layout) compareWithFormerGuesses(t *trace.Trace, candidates []*processCandidate, e nameEvidence) {
 	for i, rules := range []guessRules{rulesOfRevision6(), rulesOfRevision7(t, candidates, e)} {
 		former := guessByRules(t, candidates, e, rules).ProcessSet
-		if !slices.Equal(former.Names, c.Names) || former.keyVariable == "" && c.keyVariable != "" {
-			c.formerGuesses = append(c.formerGuesses, former)
-			c.guessRevision = 7 + i
+		if !slices.Equal(former.Names, lay.Names) || former.keyVariable == "" && lay.keyVariable != "" {
+			lay.formerGuesses = append(lay.formerGuesses, former)
+			lay.guessRevision = 7 + i
 		}
 	}
 }
@@ -48,17 +48,17 @@ func rulesOfRevision7(t *trace.Trace, candidates []*processCandidate, e nameEvid
 }
 
 // wasSplit reports whether a former guess gave each of its processes a part of a variable that is shared now.
-func (c *Layout) wasSplit(variable string) bool {
+func (lay *Layout) wasSplit(variable string) bool {
 	splits := func(former ProcessSet) bool { return former.IsPerProcess[variable] }
-	return !c.IsPerProcess[variable] && slices.ContainsFunc(c.formerGuesses, splits)
+	return !lay.IsPerProcess[variable] && slices.ContainsFunc(lay.formerGuesses, splits)
 }
 
 // wasShared reports whether a former guess had one shared cell for a variable that is split now.
-func (c *Layout) wasShared(variable string) bool {
-	if !c.IsPerProcess[variable] {
+func (lay *Layout) wasShared(variable string) bool {
+	if !lay.IsPerProcess[variable] {
 		return false
 	}
 	shares := func(former ProcessSet) bool { return !former.IsPerProcess[variable] }
 	// While the constants were the first state, no variable had the same keys in all states.
-	return c.Trace.SkipsConstants || slices.ContainsFunc(c.formerGuesses, shares)
+	return lay.Trace.SkipsConstants || slices.ContainsFunc(lay.formerGuesses, shares)
 }

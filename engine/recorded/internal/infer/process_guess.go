@@ -50,17 +50,17 @@ func collectNameEvidence(t *trace.Trace) nameEvidence {
 }
 
 // guessProcesses sets the processes of a layout for which the reader has chosen none.
-func (c *Layout) guessProcesses() {
-	t := c.Trace
-	e := collectNameEvidence(c.Trace)
+func (lay *Layout) guessProcesses() {
+	t := lay.Trace
+	e := collectNameEvidence(lay.Trace)
 	candidates := findProcessCandidates(t, e)
 	guess := guessByRules(t, candidates, e, currentRules(t, e))
-	c.ProcessSet = guess.ProcessSet
-	c.indexes = guess.indexes
-	c.promoted = guess.promoted
-	c.mayHaveNoProcesses = guess.isWeak
-	c.considerChangingKeys(e)
-	c.compareWithFormerGuesses(t, candidates, e)
+	lay.ProcessSet = guess.ProcessSet
+	lay.indexes = guess.indexes
+	lay.promoted = guess.promoted
+	lay.mayHaveNoProcesses = guess.isWeak
+	lay.considerChangingKeys(e)
+	lay.compareWithFormerGuesses(t, candidates, e)
 }
 
 // processGuess is what one set of rules makes of a trace.

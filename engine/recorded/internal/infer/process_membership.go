@@ -33,16 +33,16 @@ func changingCandidates(t *trace.Trace, e nameEvidence) []*processCandidate {
 
 // considerChangingKeys completes a guess that has only looked at stable keys. If that found no processes, the members
 // of a changing cluster become the processes. Other plausible keys are only offered.
-func (c *Layout) considerChangingKeys(e nameEvidence) {
-	c.mayJoin = map[string]bool{}
-	for _, candidate := range changingCandidates(c.Trace, e) {
+func (lay *Layout) considerChangingKeys(e nameEvidence) {
+	lay.mayJoin = map[string]bool{}
+	for _, candidate := range changingCandidates(lay.Trace, e) {
 		variable := candidate.variables[0].Name
-		c.mayJoin[variable] = c.keyVariable == "" || candidate.acts(e)
+		lay.mayJoin[variable] = lay.keyVariable == "" || candidate.acts(e)
 		// The states of a graph outside its sample may have further keys.
-		if c.keyVariable == "" && candidate.isCluster(e) && !c.Trace.IsSample {
-			c.Trace = withChangingKeys(c.Trace)
-			c.mayHaveNoProcesses = true
-			c.ProcessSet = assignVariablesToProcesses(c.Trace, appendSilentProcesses(candidate.names, e), variable)
+		if lay.keyVariable == "" && candidate.isCluster(e) && !lay.Trace.IsSample {
+			lay.Trace = withChangingKeys(lay.Trace)
+			lay.mayHaveNoProcesses = true
+			lay.ProcessSet = assignVariablesToProcesses(lay.Trace, appendSilentProcesses(candidate.names, e), variable)
 		}
 	}
 }
@@ -59,10 +59,10 @@ func (c *processCandidate) acts(e nameEvidence) bool {
 }
 
 // chooseKeysOf makes the keys of a variable the processes, as the reader has asked.
-func (c *Layout) chooseKeysOf(variable string) {
-	i := slices.IndexFunc(c.Trace.States[0].Vars, func(v trace.Var) bool { return v.Name == variable })
-	if c.Trace.Keys[i] == nil {
-		c.Trace = withChangingKeys(c.Trace)
+func (lay *Layout) chooseKeysOf(variable string) {
+	i := slices.IndexFunc(lay.Trace.States[0].Vars, func(v trace.Var) bool { return v.Name == variable })
+	if lay.Trace.Keys[i] == nil {
+		lay.Trace = withChangingKeys(lay.Trace)
 	}
-	c.ProcessSet = assignVariablesToProcesses(c.Trace, c.Trace.Keys[i], variable)
+	lay.ProcessSet = assignVariablesToProcesses(lay.Trace, lay.Trace.Keys[i], variable)
 }

@@ -137,14 +137,14 @@ type NameSources []*NameSource
 
 // FindNameSources returns the variables that could name the steps, the likeliest first. It returns
 // nil for a trace whose steps have names of their own.
-func (c *Layout) FindNameSources() NameSources {
-	t := c.Trace
+func (lay *Layout) FindNameSources() NameSources {
+	t := lay.Trace
 	if HasOwnStepNames(t) {
 		return nil
 	}
 	var likely, others NameSources
 	for i, v := range t.States[0].Vars {
-		if c.IsPerProcess[v.Name] || c.Channels[v.Name] != nil || len(likely)+len(others) == maxChoices-2 {
+		if lay.IsPerProcess[v.Name] || lay.Channels[v.Name] != nil || len(likely)+len(others) == maxChoices-2 {
 			continue
 		}
 		for _, isHistory := range []bool{true, false} {
@@ -173,16 +173,16 @@ func HasOwnStepNames(t *trace.Trace) bool {
 
 // FindNamingField returns a field such as action_taken that names the steps, or nil. Only pages use it, because
 // the labels in JSON must stay as they are.
-func (c *Layout) FindNamingField() *NameSource {
-	if HasOwnStepNames(c.Trace) {
+func (lay *Layout) FindNamingField() *NameSource {
+	if HasOwnStepNames(lay.Trace) {
 		return nil
 	}
-	for i, v := range c.Trace.States[0].Vars {
+	for i, v := range lay.Trace.States[0].Vars {
 		if v.Value.Kind != value.Record {
 			continue
 		}
 		for _, key := range v.Value.Keys {
-			if s := (&NameSource{trace: c.Trace, variable: i, field: key.Text}); actionVariable.MatchString(key.Text) && s.namesMostSteps() {
+			if s := (&NameSource{trace: lay.Trace, variable: i, field: key.Text}); actionVariable.MatchString(key.Text) && s.namesMostSteps() {
 				return s
 			}
 		}

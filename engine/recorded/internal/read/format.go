@@ -55,30 +55,30 @@ func FirstRun(ctx context.Context, content []byte) (*Run, error) {
 	return traces[0].expandLogStates(in.readOptions)
 }
 
-// readTraces returns the traces of a source in a format, which may be nil.
-func (in source) readTraces(ctx context.Context, f *format) ([]*Run, error) {
+// readTraces returns the traces of a source s a format, which may be nil.
+func (s source) readTraces(ctx context.Context, f *format) ([]*Run, error) {
 	switch {
-	case strings.TrimSpace(in.text) == "":
+	case strings.TrimSpace(s.text) == "":
 		return nil, errors.New("this file is empty: save the output of the checker into it, and open it again")
 	case f == nil:
 		return nil, ErrOther
 	}
-	in.lines = &ledger{document: in.document}
-	if in.isSpec {
-		in.useSpecifications()
+	s.lines = &ledger{document: s.document}
+	if s.isSpec {
+		s.useSpecifications()
 	}
-	traces, err := f.read(ctx, in)
+	traces, err := f.read(ctx, s)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
 	if empty, ok := errors.AsType[*noTraceError](err); ok {
-		empty.leftOut = in.leftOut("the output of TLC", f)
+		empty.leftOut = s.leftOut("the output of TLC", f)
 	}
 	if err != nil {
 		return nil, err
 	}
-	leftOutLines := in.leftOut("the trace", f)
-	o := in.readOptions
+	leftOutLines := s.leftOut("the trace", f)
+	o := s.readOptions
 	var kept []*Run
 	var leftOut faultList
 	for i, t := range traces {
@@ -97,7 +97,7 @@ func (in source) readTraces(ctx context.Context, f *format) ([]*Run, error) {
 	}
 	for _, t := range kept {
 		t.warn(leftOutLines...)
-		t.warn(in.warnings...)
+		t.warn(s.warnings...)
 		t.warn(leftOut.formatWarning(
 			"Trace %s of the file is left out: it has no variables, or too many.",
 			"Traces %s of the file are left out: they have no variables, or too many.",

@@ -145,11 +145,11 @@ func (r *lineRanges) notice(reason string) []string {
 }
 
 // leftOut returns the notices about the lines that the reader of a format has left out of a subject, such as "the trace".
-func (in source) leftOut(subject string, f *format) []string {
-	if in.name != "" {
-		subject += " in " + in.name
+func (s source) leftOut(subject string, f *format) []string {
+	if s.name != "" {
+		subject += " in " + s.name
 	}
-	notices, rest := in.lines.notices("no part of "+subject, f.isChatter)
+	notices, rest := s.lines.notices("no part of "+subject, f.isChatter)
 	kind := detectFormat(rest)
 	isDamagedPart := kind == f && f != stateGraph // a reader takes all traces of its format
 	if kind != nil && kind != tlcNoTrace && !isDamagedPart {
@@ -159,10 +159,10 @@ func (in source) leftOut(subject string, f *format) []string {
 }
 
 // leaveOutRest warns the readers of each trace that a suffix of the text cannot be read.
-func (in source) leaveOutRest(rest string, traces []*Run, reason error) {
-	line := in.lines.lineAt(len(in.text) - len(rest))
+func (s source) leaveOutRest(rest string, traces []*Run, reason error) {
+	line := s.lines.lineAt(len(s.text) - len(rest))
 	for _, t := range traces {
 		t.warn(fmt.Sprintf("The text from line %d on is left out: %v.", line, reason))
 	}
-	in.lines.useBetween(rest, "")
+	s.lines.useBetween(rest, "")
 }

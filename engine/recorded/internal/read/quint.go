@@ -40,7 +40,7 @@ func readQuintConsole(ctx context.Context, in source) ([]*Run, error) {
 
 // cutQuintTrace reads the states with which text begins and the verdict after them. It returns the
 // text from the next trace on.
-func (in source) cutQuintTrace(ctx context.Context, text string) (t *Run, rest string, err error) {
+func (s source) cutQuintTrace(ctx context.Context, text string) (t *Run, rest string, err error) {
 	var records []value.Value
 	var numbers []int
 	var headless faultList
@@ -52,7 +52,7 @@ func (in source) cutQuintTrace(ctx context.Context, text string) (t *Run, rest s
 		if record, text, err = cutQuintRecord(text); err != nil {
 			break
 		}
-		in.lines.useBetween(state, text)
+		s.lines.useBetween(state, text)
 		state = text
 		records = append(records, record)
 		numbers = append(numbers, number)

@@ -53,31 +53,31 @@ func afterModuleEnd(text string) string {
 }
 
 // useSpecifications enters the lines of the source's modules as used, except for a module that is a trace.
-func (in source) useSpecifications() {
-	text := in.text[:min(len(in.text), MaxSpec)]
+func (s source) useSpecifications() {
+	text := s.text[:min(len(s.text), MaxSpec)]
 	done := 0
 	for _, head := range moduleHead.FindAllStringIndex(text, -1) {
 		if head[0] < done {
 			continue
 		}
-		module := strings.TrimLeft(in.text[head[0]:], " \t\n")
+		module := strings.TrimLeft(s.text[head[0]:], " \t\n")
 		rest := afterModuleEnd(module)
-		done = len(in.text) - len(rest)
+		done = len(s.text) - len(rest)
 		if !isTraceModule(module[:len(module)-len(rest)]) {
-			in.lines.useBetween(module, rest)
+			s.lines.useBetween(module, rest)
 		}
 	}
 	for _, head := range quintHead.FindAllStringIndex(text, -1) {
 		if head[0] < done {
 			continue
 		}
-		body := in.text[head[1]-1:]
+		body := s.text[head[1]-1:]
 		length := bracketedLength(body)
 		if length < 0 {
 			return
 		}
 		done = head[1] - 1 + length
-		in.lines.useBetween(body, body[length:])
+		s.lines.useBetween(body, body[length:])
 	}
 }
 

@@ -113,13 +113,13 @@ func SkippedLinesWarning(g *stategraph.Graph, file string) []string {
 
 // leftOutAround returns the notices about the lines before and after the graph of a source. [SkippedLinesWarning] has
 // those inside it.
-func (in source) leftOutAround(g *stategraph.Graph) []string {
-	in.lines = &ledger{document: in.document}
-	first := in.lines.lineAt(graphStartOffset(in.text))
+func (s source) leftOutAround(g *stategraph.Graph) []string {
+	s.lines = &ledger{document: s.document}
+	first := s.lines.lineAt(graphStartOffset(s.text))
 	last := g.NextLine - 1
 	if g.NextLine == 0 {
-		last = in.lines.lineAt(len(in.text))
+		last = s.lines.lineAt(len(s.text))
 	}
-	in.lines.enter(first, last, used)
-	return in.leftOut("the graph", stateGraph)
+	s.lines.enter(first, last, used)
+	return s.leftOut("the graph", stateGraph)
 }

@@ -65,12 +65,12 @@ func (c *fileCollection) takeStoredHash(ctx context.Context, files []File, hash 
 }
 
 // readInAnyFormat returns the traces of the first format that can read a source, or else refusal.
-func (in source) readInAnyFormat(ctx context.Context, refusal error) ([]*Run, error) {
+func (s source) readInAnyFormat(ctx context.Context, refusal error) ([]*Run, error) {
 	for _, f := range []*format{itf, tlcJSON, tlcText, programLog} {
-		if !f.is(in.text) {
+		if !f.is(s.text) {
 			continue
 		}
-		if traces, err := in.readTraces(ctx, f); err == nil {
+		if traces, err := s.readTraces(ctx, f); err == nil {
 			traces[0].warn("This file opens because it was stored earlier. A new one would be refused: " + refusal.Error() + ".")
 			return traces, nil
 		}

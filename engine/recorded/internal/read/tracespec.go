@@ -73,14 +73,14 @@ func readTraceSpec(ctx context.Context, in source) ([]*Run, error) {
 
 // useGeneratedModules enters the lines that TLC has written with the module at an offset: from the outer module
 // before it to the configuration after it.
-func (in source) useGeneratedModules(offset int) {
+func (s source) useGeneratedModules(offset int) {
 	start := offset
-	for _, head := range outerModule.FindAllStringIndex(in.text[:offset], -1) {
+	for _, head := range outerModule.FindAllStringIndex(s.text[:offset], -1) {
 		start = head[0]
 	}
-	rest := afterModuleEnd(in.text[offset:])
+	rest := afterModuleEnd(s.text[offset:])
 	if config := configHead.index(rest); config >= 0 && !outerModule.MatchString(rest[:config]) {
 		rest = afterModuleEnd(rest[config:])
 	}
-	in.lines.useBetween(in.text[start:], rest)
+	s.lines.useBetween(s.text[start:], rest)
 }

@@ -107,7 +107,7 @@ type propertyTitles struct{ bySetup sync.Map }
 
 // columnsOf returns the titles of all properties that a listed case has. Those that some case violates come first,
 // because a wide table has its last columns out of sight.
-func (known *propertyTitles) columnsOf(v checkView) []string {
+func (t *propertyTitles) columnsOf(v checkView) []string {
 	var all []string
 	isViolated := map[string]bool{}
 	for _, setup := range v.listedCases() {
@@ -117,7 +117,7 @@ func (known *propertyTitles) columnsOf(v checkView) []string {
 			isViolated[a.Title] = isViolated[a.Title] || v.judge(setup, a).IsViolation()
 		}
 		if titles == nil {
-			titles = known.of(setup, v.containFailure)
+			titles = t.of(setup, v.containFailure)
 		}
 		for _, title := range titles {
 			if !slices.Contains(all, title) {
@@ -129,8 +129,8 @@ func (known *propertyTitles) columnsOf(v checkView) []string {
 	return append(violated, slices.DeleteFunc(all, func(title string) bool { return isViolated[title] })...)
 }
 
-func (known *propertyTitles) of(setup engine.Setup, contain func(func())) (titles []string) {
-	if cached, ok := known.bySetup.Load(setup); ok {
+func (t *propertyTitles) of(setup engine.Setup, contain func(func())) (titles []string) {
+	if cached, ok := t.bySetup.Load(setup); ok {
 		return cached.([]string)
 	}
 	contain(func() {
@@ -140,7 +140,7 @@ func (known *propertyTitles) of(setup engine.Setup, contain func(func())) (title
 		}
 	})
 	if !setup.Scenario().FromFile() { // the cache must not keep an opened file alive
-		known.bySetup.Store(setup, titles)
+		t.bySetup.Store(setup, titles)
 	}
 	return titles
 }

@@ -89,40 +89,40 @@ func (v View) chapter(whole *walkthrough.Walkthrough, at address.Chapter, link f
 const watchPrompt = "Watch what happens."
 
 // plainNarration returns the text above the diagram without markup.
-func (l shownChapter) plainNarration() string {
-	narration := cmp.Or(l.narrationHTML(), l.premiseHTML())
+func (ch shownChapter) plainNarration() string {
+	narration := cmp.Or(ch.narrationHTML(), ch.premiseHTML())
 	return strings.Join(strings.Fields(stripTags(narration)), " ")
 }
 
 // screenReaderText returns the text that a screen reader announces when the page changes. It stays
 // the same while steps play.
-func (l shownChapter) screenReaderText() string {
+func (ch shownChapter) screenReaderText() string {
 	switch {
-	case l.isPlayingChoice():
+	case ch.isPlayingChoice():
 		return watchPrompt
-	case l.shownTrial() != nil:
-		return withFullStop(l.shownTrial().Headline) + " " + l.plainNarration()
-	case l.votedTrial() != nil:
-		return l.trialName(l.votedTrial()) + ": does this fail?"
-	case l.showsOrderResult():
-		v := l.orderVerdict()
+	case ch.shownTrial() != nil:
+		return withFullStop(ch.shownTrial().Headline) + " " + ch.plainNarration()
+	case ch.votedTrial() != nil:
+		return ch.trialName(ch.votedTrial()) + ": does this fail?"
+	case ch.showsOrderResult():
+		v := ch.orderVerdict()
 		return strings.TrimSpace(v.says + " " + v.more)
-	case l.chosenDetour() != nil:
-		_, says, _ := l.detourVerdict()
-		return strings.TrimSpace(says + " " + l.describeDetour())
-	case l.isTurnDone() && l.Ask != nil:
-		return l.answerAnnouncement()
-	case l.isTurnDone():
-		return l.plainNarration()
-	case l.at.Guess != "" && l.Move.Rival() != nil:
+	case ch.chosenDetour() != nil:
+		_, says, _ := ch.detourVerdict()
+		return strings.TrimSpace(says + " " + ch.describeDetour())
+	case ch.isTurnDone() && ch.Ask != nil:
+		return ch.answerAnnouncement()
+	case ch.isTurnDone():
+		return ch.plainNarration()
+	case ch.at.Guess != "" && ch.Move.Rival() != nil:
 		return "Now choose the order."
-	case l.at.Guess != "":
-		return "Now find out: " + stripTags(l.renderInline(l.Move.Text, l.Before))
+	case ch.at.Guess != "":
+		return "Now find out: " + stripTags(ch.renderInline(ch.Move.Text, ch.Before))
 	}
-	if l.beginsBug() {
-		return page.Announcement(bugLabel(l.lecture, l.stop().Bug) + ": " + withFullStop(l.at.Scenario.Title))
+	if ch.beginsBug() {
+		return page.Announcement(bugLabel(ch.lecture, ch.stop().Bug) + ": " + withFullStop(ch.at.Scenario.Title))
 	}
-	return page.Announcement(l.chapterNumberLabel() + ": " + withFullStop(l.Title))
+	return page.Announcement(ch.chapterNumberLabel() + ": " + withFullStop(ch.Title))
 }
 
 // scriptAttributes returns the data attributes that tell the page's scripts and style sheets which chapter it shows.
@@ -150,11 +150,11 @@ func (p Page) scriptAttributes() templ.Attributes {
 }
 
 // stepSentence returns the event of a step in words.
-func (l shownChapter) stepSentence(step int) string {
+func (ch shownChapter) stepSentence(step int) string {
 	if step == 0 {
 		return "The start"
 	}
-	run := l.shownPart().Trace()
+	run := ch.shownPart().Trace()
 	if reason := run.Steps[step].Reason; reason != "" {
 		return "Skipped: " + run.Words(step).Sentence + ". " + reason
 	}
@@ -162,16 +162,16 @@ func (l shownChapter) stepSentence(step int) string {
 }
 
 // stepURL returns the address of a step of the chapter's run on the step page.
-func (l shownChapter) stepURL(step int) string {
-	at := l.shownPart().At.At(step)
-	at.Left = l.returnAddress()
-	return l.Places.Href(at)
+func (ch shownChapter) stepURL(step int) string {
+	at := ch.shownPart().At.At(step)
+	at.Left = ch.returnAddress()
+	return ch.Places.Href(at)
 }
 
 // answerLeadIn returns the words before the correct answer, which say whether the reader was right.
-func (l shownChapter) answerLeadIn() string {
-	switch l.at.Answer {
-	case l.Ask.Answer().Key:
+func (ch shownChapter) answerLeadIn() string {
+	switch ch.at.Answer {
+	case ch.Ask.Answer().Key:
 		return "Right. The answer is:"
 	case address.Revealed:
 		return "The answer is:"
@@ -181,16 +181,16 @@ func (l shownChapter) answerLeadIn() string {
 
 // wrongChoice returns the wrong answer that the reader has given. ok is false for a right one, or
 // none.
-func (l shownChapter) wrongChoice() (said walkthrough.Choice, ok bool) {
-	said, ok = l.Ask.Choose(l.at.Answer)
+func (ch shownChapter) wrongChoice() (said walkthrough.Choice, ok bool) {
+	said, ok = ch.Ask.Choose(ch.at.Answer)
 	return said, ok && !said.Right
 }
 
 // answerAnnouncement returns the result of a question for a screen reader.
-func (l shownChapter) answerAnnouncement() string {
-	says := []string{l.answerLeadIn() + " " + stripTags(l.renderInline(l.Ask.Answer().Text, l.Shown))}
-	if said, ok := l.wrongChoice(); ok {
-		says = append(says, "You said: "+stripTags(l.renderInline(said.Text, l.Before)), stripTags(l.renderInline(said.Why, l.Shown)))
+func (ch shownChapter) answerAnnouncement() string {
+	says := []string{ch.answerLeadIn() + " " + stripTags(ch.renderInline(ch.Ask.Answer().Text, ch.Shown))}
+	if said, ok := ch.wrongChoice(); ok {
+		says = append(says, "You said: "+stripTags(ch.renderInline(said.Text, ch.Before)), stripTags(ch.renderInline(said.Why, ch.Shown)))
 	}
 	for i, s := range says {
 		says[i] = withFullStop(s)

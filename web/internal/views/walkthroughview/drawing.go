@@ -14,49 +14,49 @@ import (
 )
 
 // shownState returns the address of the state that the diagram shows.
-func (l shownChapter) shownState() address.Address {
-	if l.at.HasStep {
-		return l.shownPart().At.At(l.at.Step)
+func (ch shownChapter) shownState() address.Address {
+	if ch.at.HasStep {
+		return ch.shownPart().At.At(ch.at.Step)
 	}
-	return l.shownPart().At
+	return ch.shownPart().At
 }
 
 // newDiagram draws the state shown. During playback it marks the changes of the current step, and
 // afterwards those of all steps played.
-func (l shownChapter) newDiagram() *diagram.Diagram {
-	at := l.shownState()
-	since := l.playbackRange().from
+func (ch shownChapter) newDiagram() *diagram.Diagram {
+	at := ch.shownState()
+	since := ch.playbackRange().from
 	switch {
-	case l.at.HasStep:
+	case ch.at.HasStep:
 		since = max(since, at.Step-1)
-	case l.playbackRange().isOptional || l.showsVersus():
+	case ch.playbackRange().isOptional || ch.showsVersus():
 		since = at.Step
 	}
-	if l.isTurnPending() && l.picture().isCauseKnown {
-		at = l.continuedToFailure(at)
+	if ch.isTurnPending() && ch.picture().isCauseKnown {
+		at = ch.continuedToFailure(at)
 	}
-	run := analysis.ReplayWith(l.Replays.Replay, at).Trace
-	if d := l.chosenDetour(); d != nil && d.Ending.IsHarmless() {
+	run := analysis.ReplayWith(ch.Replays.Replay, at).Trace
+	if d := ch.chosenDetour(); d != nil && d.Ending.IsHarmless() {
 		run = d.Trace() // the analysed trace would show a violation that only the model's bounds cause
 	}
-	st := diagram.New(at.Scenario, run, at.Step, since).Cut(l.withoutOmittedParts)
-	if result := analysis.Analyze(l.Replays.Known(), at); !l.isTurnPending() || !l.Asks() {
+	st := diagram.New(at.Scenario, run, at.Step, since).Cut(ch.withoutOmittedParts)
+	if result := analysis.Analyze(ch.Replays.Known(), at); !ch.isTurnPending() || !ch.Asks() {
 		diagram.NewAnnotator(result).Annotate(st, at.Step)
 	} else if result.Extended != nil {
 		st.Judge(result.Extended.At(at.Step)) // no annotations, since those of the patch might give the answer away
 	}
-	if l.showsVersus() {
-		return st.Cut(l.onlyComparedPlaces)
+	if ch.showsVersus() {
+		return st.Cut(ch.onlyComparedPlaces)
 	}
-	if !l.isReaderNote() {
-		st = st.Cut(l.picture().cut)
+	if !ch.isReaderNote() {
+		st = st.Cut(ch.picture().cut)
 	}
-	votesOnFix := l.votedTrial() != nil && at.Setup != l.Before.At.Setup // marking a cause would reveal that the fix fails
+	votesOnFix := ch.votedTrial() != nil && at.Setup != ch.Before.At.Setup // marking a cause would reveal that the fix fails
 	asksForCause := false
-	if l.isTurnPending() {
-		asksForCause = votesOnFix || (l.Asks() && !l.picture().isCauseKnown)
+	if ch.isTurnPending() {
+		asksForCause = votesOnFix || (ch.Asks() && !ch.picture().isCauseKnown)
 	}
-	if asksForCause || l.isOpeningFailure() {
+	if asksForCause || ch.isOpeningFailure() {
 		return st.Cut(withoutCauseFlags) // the reader is still to find it
 	}
 	return st
@@ -65,10 +65,10 @@ func (l shownChapter) newDiagram() *diagram.Diagram {
 // continuedToFailure takes a state before the reader's turn, and returns the same state as a step of the chapter's
 // run that goes on to fail. Only such a run has a cause to mark. If the chapter has no such run, it returns the
 // address unchanged.
-func (l shownChapter) continuedToFailure(at address.Address) address.Address {
-	runs := []address.Address{l.Shown.At}
-	for i := 0; l.Experiment != nil && i < len(l.Experiment.Trials); i++ {
-		if t := l.Experiment.Trials[i]; t.Mark == "✕" {
+func (ch shownChapter) continuedToFailure(at address.Address) address.Address {
+	runs := []address.Address{ch.Shown.At}
+	for i := 0; ch.Experiment != nil && i < len(ch.Experiment.Trials); i++ {
+		if t := ch.Experiment.Trials[i]; t.Mark == "✕" {
 			runs = append(runs, t.At)
 		}
 	}
@@ -82,41 +82,41 @@ func (l shownChapter) continuedToFailure(at address.Address) address.Address {
 }
 
 // isOpeningFailure reports whether the chapter shows the failure with which a walkthrough begins.
-func (l shownChapter) isOpeningFailure() bool { return l.index == 0 && l.beginsWithFailure() }
+func (ch shownChapter) isOpeningFailure() bool { return ch.index == 0 && ch.beginsWithFailure() }
 
 // isGoodRun reports whether the chapter shows how the system normally works, right after the failure with which
 // the walkthrough opens. Such a chapter has a move but no question, and the next chapter does not continue its run. The
 // walkthrough has not explained the steps of that run yet.
-func (l shownChapter) isGoodRun() bool {
-	followsOpeningFailure := l.whole.IsExplicit && l.index == 1 && l.beginsWithFailure()
-	if !followsOpeningFailure || l.isFinalChapter() {
+func (ch shownChapter) isGoodRun() bool {
+	followsOpeningFailure := ch.whole.IsExplicit && ch.index == 1 && ch.beginsWithFailure()
+	if !followsOpeningFailure || ch.isFinalChapter() {
 		return false
 	}
-	if l.Move == nil || l.Asks() {
+	if ch.Move == nil || ch.Asks() {
 		return false
 	}
-	_, fresh, back := l.whole.Chapters[2].First().Since(l.Shown)
+	_, fresh, back := ch.whole.Chapters[2].First().Since(ch.Shown)
 	return fresh || back
 }
 
 // beginsWithFailure reports whether the walkthrough opens by showing its failure. It tests whether the main part ends
 // with a summary, because every walkthrough with a summary opens that way.
-func (l shownChapter) beginsWithFailure() bool {
-	return l.whole.Chapters[max(0, l.whole.Main()-1)].Summary
+func (ch shownChapter) beginsWithFailure() bool {
+	return ch.whole.Chapters[max(0, ch.whole.Main()-1)].Summary
 }
 
 // onlyDrawnParts returns the part of a scene that a chapter's diagram shows.
-func (l shownChapter) onlyDrawnParts(drawing scene.Scene) scene.Scene {
-	drawing = l.withoutOmittedParts(drawing)
-	if l.showsVersus() {
-		return l.onlyComparedPlaces(drawing)
+func (ch shownChapter) onlyDrawnParts(drawing scene.Scene) scene.Scene {
+	drawing = ch.withoutOmittedParts(drawing)
+	if ch.showsVersus() {
+		return ch.onlyComparedPlaces(drawing)
 	}
-	return l.picture().cut(drawing)
+	return ch.picture().cut(drawing)
 }
 
 // withoutOmittedParts returns the scene without the nodes and places that the walkthrough omits.
-func (l shownChapter) withoutOmittedParts(drawing scene.Scene) scene.Scene {
-	part := l.shownPart()
+func (ch shownChapter) withoutOmittedParts(drawing scene.Scene) scene.Scene {
+	part := ch.shownPart()
 	drawing.Nodes = slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool {
 		if part.OmitsNode(n) {
 			return true
@@ -153,15 +153,15 @@ func withoutCauseFlags(drawing scene.Scene) scene.Scene {
 
 // actingComponent returns the key of the component that acts in the reader's move, or else in the
 // last step if the text mentions one of its cells. Otherwise it returns "".
-func (l shownChapter) actingComponent() string {
-	switch first := l.First(); {
-	case l.showsHarmlessOrder():
-		return l.chosenDetour().Trace().Event(l.chosenDetour().From + 1).Component
-	case l.Move != nil:
-		return l.Move.Components()[len(l.Move.Components())-1]
+func (ch shownChapter) actingComponent() string {
+	switch first := ch.First(); {
+	case ch.showsHarmlessOrder():
+		return ch.chosenDetour().Trace().Event(ch.chosenDetour().From + 1).Component
+	case ch.Move != nil:
+		return ch.Move.Components()[len(ch.Move.Components())-1]
 	case first.At.Step > 0:
 		actor := first.Trace().Event(first.At.Step).Component
-		if slices.ContainsFunc(l.mentionedCells(), func(key string) bool { return strings.HasPrefix(key, actor+"/") }) {
+		if slices.ContainsFunc(ch.mentionedCells(), func(key string) bool { return strings.HasPrefix(key, actor+"/") }) {
 			return actor
 		}
 	}
@@ -170,53 +170,53 @@ func (l shownChapter) actingComponent() string {
 
 // renderDiagram renders the diagram with the places that the chapter mentions highlighted, followed by
 // the mentioned values that have no place. id is the prefix of its element IDs.
-func (l shownChapter) renderDiagram(st *diagram.Diagram, id string) templ.Component {
-	if l.Overview {
-		return l.ozoneMap()
+func (ch shownChapter) renderDiagram(st *diagram.Diagram, id string) templ.Component {
+	if ch.Overview {
+		return ch.ozoneMap()
 	}
-	if l.Panels != nil {
-		return l.panelRow()
+	if ch.Panels != nil {
+		return ch.panelRow()
 	}
-	if l.showsVersus() {
-		return templ.Join(l.versusDiagrams(st, id), labelledValueList(l.undrawnValues(st.Scene)))
+	if ch.showsVersus() {
+		return templ.Join(ch.versusDiagrams(st, id), labelledValueList(ch.undrawnValues(st.Scene)))
 	}
-	return templ.Join(st.Render(l.diagramOptions(st, id)), labelledValueList(l.undrawnValues(st.Scene)))
+	return templ.Join(st.Render(ch.diagramOptions(st, id)), labelledValueList(ch.undrawnValues(st.Scene)))
 }
 
-func (l shownChapter) diagramOptions(st *diagram.Diagram, id string) diagram.Options {
-	hidden := l.spoilerCells()
-	part := l.shownPart()
+func (ch shownChapter) diagramOptions(st *diagram.Diagram, id string) diagram.Options {
+	hidden := ch.spoilerCells()
+	part := ch.shownPart()
 	isHidden := func(key string) bool { return slices.Contains(hidden, key) }
 	o := diagram.Options{
-		ID: id, Head: l.nodeHeaderControls, Foot: l.nodeFooterButton, First: l.actingComponent(), Hide: isHidden,
+		ID: id, Head: ch.nodeHeaderControls, Foot: ch.nodeFooterButton, First: ch.actingComponent(), Hide: isHidden,
 		BlankMark: func(m scene.Mark) bool { return part.IsBlankMark(m) || slices.ContainsFunc(m.Cells, isHidden) },
 	}
-	if !l.isReaderNote() {
-		discussed := discussedPlaces(l.Chapter)
-		if l.Experiment != nil {
-			discussed = l.picture().places
+	if !ch.isReaderNote() {
+		discussed := discussedPlaces(ch.Chapter)
+		if ch.Experiment != nil {
+			discussed = ch.picture().places
 		}
 		o.Large = part.IsArranged()
 		o.Blank = part.IsBlank
-		o.Discussed = func(p scene.Place) bool { return discussed[p.ID()] || l.namesTitleOf(p) }
+		o.Discussed = func(p scene.Place) bool { return discussed[p.ID()] || ch.namesTitleOf(p) }
 	}
-	if step := l.captionedStep(); step > 0 && l.shownTrial() == nil && !l.playbackRange().isOptional {
+	if step := ch.captionedStep(); step > 0 && ch.shownTrial() == nil && !ch.playbackRange().isOptional {
 		o.Acting = part.Trace().Event(step).Component
 	}
-	if l.notedPlaces != nil {
-		o.Outlined = l.isNoted // this makes the place visible, even if it is folded or summarized
+	if ch.notedPlaces != nil {
+		o.Outlined = ch.isNoted // this makes the place visible, even if it is folded or summarized
 	}
-	if l.Versus != nil && l.Move == nil {
+	if ch.Versus != nil && ch.Move == nil {
 		o.Head = nil // the reader is still to choose a version
 	}
-	if l.whole.IsExplicit {
+	if ch.whole.IsExplicit {
 		o.Outlined = part.Outlines
 		o.Attrs = cellAttributes
-		if l.chosenDetour() != nil { // outline the same places as after the intended move, for comparison
-			o.Outlined = l.Shown.Outlines
+		if ch.chosenDetour() != nil { // outline the same places as after the intended move, for comparison
+			o.Outlined = ch.Shown.Outlines
 		}
 	}
-	told := l.mentionedCells()
+	told := ch.mentionedCells()
 	if peers := drawnCellsWithPeers(st.Scene, told); len(peers) > 0 {
 		o.Focus = func(key string) bool { return slices.Contains(told, key) }
 		o.Beside = func(key string) bool { return slices.Contains(peers, key) }
@@ -226,17 +226,17 @@ func (l shownChapter) diagramOptions(st *diagram.Diagram, id string) diagram.Opt
 
 // mentionedCells returns the keys of the cells that the chapter mentions or asks about. Those from
 // before the reader's turn stay after it, because they are the evidence.
-func (l shownChapter) mentionedCells() []string {
-	cells, _ := l.First().Told()
-	if l.Ask != nil {
-		cells = append(cells, l.Ask.Cells...)
+func (ch shownChapter) mentionedCells() []string {
+	cells, _ := ch.First().Told()
+	if ch.Ask != nil {
+		cells = append(cells, ch.Ask.Cells...)
 	}
-	if l.isTurnDone() || l.chosenDetour() != nil {
-		later, _ := l.shownPart().Told()
+	if ch.isTurnDone() || ch.chosenDetour() != nil {
+		later, _ := ch.shownPart().Told()
 		cells = append(cells, later...)
 	}
-	if l.showsHarmlessOrder() { // highlight the same cells as after the failing order, for comparison
-		other, _ := l.Shown.Told()
+	if ch.showsHarmlessOrder() { // highlight the same cells as after the failing order, for comparison
+		other, _ := ch.Shown.Told()
 		cells = append(cells, other...)
 	}
 	return cells
@@ -246,20 +246,20 @@ func (l shownChapter) mentionedCells() []string {
 type labelledValue struct{ label, value string }
 
 // undrawnValues returns the values that the text mentions, but for which the scene has no place.
-func (l shownChapter) undrawnValues(drawing scene.Scene) []labelledValue {
+func (ch shownChapter) undrawnValues(drawing scene.Scene) []labelledValue {
 	var seen []string
 	for _, node := range drawing.Nodes {
 		for _, p := range node.Places {
 			seen = append(seen, p.AllCells()...)
 		}
 	}
-	told, _ := l.shownPart().Told()
-	view := l.shownPart().Trace().View(l.shownState().Step)
+	told, _ := ch.shownPart().Told()
+	view := ch.shownPart().Trace().View(ch.shownState().Step)
 	var all []labelledValue
 	for _, key := range told {
 		component, _, _ := strings.Cut(key, "/")
 		if cell, ok := view.Cell(key); ok && !slices.Contains(seen, key) {
-			all = append(all, labelledValue{l.at.Scenario.TitleOf(component) + ", " + cell.Label, cell.Said()})
+			all = append(all, labelledValue{ch.at.Scenario.TitleOf(component) + ", " + cell.Label, cell.Said()})
 			seen = append(seen, key)
 		}
 	}
@@ -300,15 +300,15 @@ func keysInSameRows(keys, others []string) []string {
 
 // spoilerCells returns the cells that the first chapter hides, because they would give away later
 // answers. It never hides one that the chapter mentions.
-func (l shownChapter) spoilerCells() []string {
-	if l.index > 0 || l.Asks() {
+func (ch shownChapter) spoilerCells() []string {
+	if ch.index > 0 || ch.Asks() {
 		return nil
 	}
-	told := l.mentionedCells()
+	told := ch.mentionedCells()
 	var hidden []string
-	for _, c := range l.whole.Chapters[1:max(1, l.whole.Main())] {
+	for _, c := range ch.whole.Chapters[1:max(1, ch.whole.Main())] {
 		for _, key := range answerCells(c) {
-			now := cellValue(l.Shown, key)
+			now := cellValue(ch.Shown, key)
 			isAnswer := c.Ask != nil || now != cellValue(c.Before, key)
 			if isAnswer && now == cellValue(c.Shown, key) && !slices.Contains(told, key) {
 				hidden = append(hidden, key)
@@ -335,6 +335,6 @@ func cellValue(p walkthrough.Part, key string) string {
 }
 
 // drawsFewPlaces reports whether this is a main chapter of a walkthrough whose author has arranged what is drawn.
-func (l shownChapter) drawsFewPlaces() bool {
-	return l.index < l.whole.Main() && slices.ContainsFunc(l.whole.Chapters, func(c walkthrough.Chapter) bool { return c.Shown.IsArranged() })
+func (ch shownChapter) drawsFewPlaces() bool {
+	return ch.index < ch.whole.Main() && slices.ContainsFunc(ch.whole.Chapters, func(c walkthrough.Chapter) bool { return c.Shown.IsArranged() })
 }

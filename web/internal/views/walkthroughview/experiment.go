@@ -21,81 +21,81 @@ import (
 var trialTones = map[string]fix.Tone{"✕": fix.Bad, "✓": fix.Good}
 
 // shownTrial returns the cell of the experiment whose run the page shows, or nil.
-func (l shownChapter) shownTrial() *walkthrough.Trial { return l.Experiment.Trial(l.at.Answer) }
+func (ch shownChapter) shownTrial() *walkthrough.Trial { return ch.Experiment.Trial(ch.at.Answer) }
 
 // votedTrial returns the cell on which a class is voting, or nil. The address names it in Guess. When the cell is
 // then tried, Answer names it too, and Guess stays so that the page knows which vote to reveal.
-func (l shownChapter) votedTrial() *walkthrough.Trial {
-	if l.at.Answer != "" {
+func (ch shownChapter) votedTrial() *walkthrough.Trial {
+	if ch.at.Answer != "" {
 		return nil
 	}
-	return l.Experiment.Trial(l.at.Guess)
+	return ch.Experiment.Trial(ch.at.Guess)
 }
 
 func fails(t *walkthrough.Trial) bool { return t.Mark == "✕" }
 
 // restingTrial returns the cell whose run has played to its end on the page, or nil. Unlike shownTrial, it returns
 // nil while the run is still playing.
-func (l shownChapter) restingTrial() *walkthrough.Trial {
-	if l.at.HasStep {
+func (ch shownChapter) restingTrial() *walkthrough.Trial {
+	if ch.at.HasStep {
 		return nil
 	}
-	return l.shownTrial()
+	return ch.shownTrial()
 }
 
 // trialAt returns the cell in a row and a column, or nil.
-func (l shownChapter) trialAt(row, column int) *walkthrough.Trial {
-	for i, t := range l.Experiment.Trials {
+func (ch shownChapter) trialAt(row, column int) *walkthrough.Trial {
+	for i, t := range ch.Experiment.Trials {
 		if t.Row == row && t.Column == column {
-			return &l.Experiment.Trials[i]
+			return &ch.Experiment.Trials[i]
 		}
 	}
 	return nil
 }
 
 // hasShortRowLabels reports whether no row of the experiment has a longer label than "Unpatched".
-func (l shownChapter) hasShortRowLabels() bool {
-	return !slices.ContainsFunc(l.Experiment.Rows, func(label string) bool { return len(label) > len("Unpatched") })
+func (ch shownChapter) hasShortRowLabels() bool {
+	return !slices.ContainsFunc(ch.Experiment.Rows, func(label string) bool { return len(label) > len("Unpatched") })
 }
 
-func (l shownChapter) isNewRow(row int) bool {
-	return slices.ContainsFunc(l.Experiment.Trials, func(t walkthrough.Trial) bool { return t.Row == row && !t.IsKnown })
+func (ch shownChapter) isNewRow(row int) bool {
+	return slices.ContainsFunc(ch.Experiment.Trials, func(t walkthrough.Trial) bool { return t.Row == row && !t.IsKnown })
 }
 
-func (l shownChapter) trialAddress(t *walkthrough.Trial) address.Chapter {
-	at := l.withProgress().Plain()
+func (ch shownChapter) trialAddress(t *walkthrough.Trial) address.Chapter {
+	at := ch.withProgress().Plain()
 	at.Answer = t.Key
-	if !l.offersMarks() {
+	if !ch.offersMarks() {
 		at.Guess = t.Key
 	}
 	return at
 }
 
 // experimentAttrs returns the attributes of the grid that its scripts need.
-func (l shownChapter) experimentAttrs() templ.Attributes {
-	start := withoutProgress(l.at.Plain())
-	start.Guess = l.at.Guess
+func (ch shownChapter) experimentAttrs() templ.Attributes {
+	start := withoutProgress(ch.at.Plain())
+	start.Guess = ch.at.Guess
 	a := templ.Attributes{
-		"data-name":        l.at.Scenario.ID + "/" + l.Name,
-		"data-start":       l.addressURL(start),
-		"data-votes-marks": !l.votesOnEachCell(),
+		"data-name":        ch.at.Scenario.ID + "/" + ch.Name,
+		"data-start":       ch.addressURL(start),
+		"data-votes-marks": !ch.votesOnEachCell(),
 	}
-	if t := l.shownTrial(); t != nil && l.at.HasStep {
-		a["data-rests"] = strings.Trim(fmt.Sprint(l.trialRests(t)), "[]")
-		a["data-known"] = l.lastKnownStep(t)
+	if t := ch.shownTrial(); t != nil && ch.at.HasStep {
+		a["data-rests"] = strings.Trim(fmt.Sprint(ch.trialRests(t)), "[]")
+		a["data-known"] = ch.lastKnownStep(t)
 	}
 	return a
 }
 
 // trialName returns the row and the column of a cell: "Unpatched · after the flush".
-func (l shownChapter) trialName(t *walkthrough.Trial) string {
-	return l.Experiment.Rows[t.Row] + " · " + l.Experiment.Columns[t.Column]
+func (ch shownChapter) trialName(t *walkthrough.Trial) string {
+	return ch.Experiment.Rows[t.Row] + " · " + ch.Experiment.Columns[t.Column]
 }
 
 // trialFixName returns "fix A" if the run shown is in a row such as "A: trust the marker", and otherwise "".
-func (l shownChapter) trialFixName() string {
-	if t := cmp.Or(l.shownTrial(), l.votedTrial()); t != nil {
-		if letter, _, ok := strings.Cut(l.Experiment.Rows[t.Row], ": "); ok && len(letter) == 1 {
+func (ch shownChapter) trialFixName() string {
+	if t := cmp.Or(ch.shownTrial(), ch.votedTrial()); t != nil {
+		if letter, _, ok := strings.Cut(ch.Experiment.Rows[t.Row], ": "); ok && len(letter) == 1 {
 			return "fix " + letter
 		}
 	}
@@ -107,39 +107,39 @@ func trialResult(t *walkthrough.Trial) page.Result {
 }
 
 // trialAttrs returns the attributes of a cell's link.
-func (l shownChapter) trialAttrs(t *walkthrough.Trial) templ.Attributes {
+func (ch shownChapter) trialAttrs(t *walkthrough.Trial) templ.Attributes {
 	a := templ.Attributes{"id": "try-" + t.Key}
-	maps.Copy(a, l.playbackAttrsFor(l.trialAddress(t)))
-	if !t.IsKnown && l.votesOnEachCell() {
-		vote := l.withProgress().Plain()
+	maps.Copy(a, ch.playbackAttrsFor(ch.trialAddress(t)))
+	if !t.IsKnown && ch.votesOnEachCell() {
+		vote := ch.withProgress().Plain()
 		vote.Guess = t.Key
 		vote.Marks = ""
-		a["data-vote"] = l.addressURL(vote)
+		a["data-vote"] = ch.addressURL(vote)
 	}
-	if t == cmp.Or(l.shownTrial(), l.votedTrial()) {
+	if t == cmp.Or(ch.shownTrial(), ch.votedTrial()) {
 		a["aria-current"] = "true"
 	}
 	return a
 }
 
 // trialCode returns the pseudocode of the fix that a cell has tried, or nil.
-func (l shownChapter) trialCode() templ.Component {
-	t := l.restingTrial()
-	isSwitched := func(sw engine.Switch) bool { return t.At.Setup.Get(sw.Key) != l.Before.At.Setup.Get(sw.Key) }
-	if t == nil || !slices.ContainsFunc(l.at.Scenario.Switches, isSwitched) {
+func (ch shownChapter) trialCode() templ.Component {
+	t := ch.restingTrial()
+	isSwitched := func(sw engine.Switch) bool { return t.At.Setup.Get(sw.Key) != ch.Before.At.Setup.Get(sw.Key) }
+	if t == nil || !slices.ContainsFunc(ch.at.Scenario.Switches, isSwitched) {
 		return nil
 	}
 	return pseudocode.Diff(t.At.Setup, t.Trace(), t.At.Step)
 }
 
 // trialCaption returns the event of the step shown, in the words of the story.
-func (l shownChapter) trialCaption() string {
-	t := l.shownTrial()
-	step := l.shownState().Step
+func (ch shownChapter) trialCaption() string {
+	t := ch.shownTrial()
+	step := ch.shownState().Step
 	if step == t.From {
 		return watchPrompt
 	}
-	return sentences.Spell(l.at.Scenario, cmp.Or(t.Trace().KeyEvent(step).Caption, l.stepSentence(step)))
+	return sentences.Spell(ch.at.Scenario, cmp.Or(t.Trace().KeyEvent(step).Caption, ch.stepSentence(step)))
 }
 
 // predictions are the two choices of a class's vote on a cell. The first is right if the cell fails.

@@ -74,9 +74,9 @@ func (h Handout) worksheetChapters() []shownChapter {
 }
 
 // afterTurn returns the chapter as it is after the reader's turn.
-func (l shownChapter) afterTurn() shownChapter {
-	l.at = l.addressAfterMove()
-	return l
+func (ch shownChapter) afterTurn() shownChapter {
+	ch.at = ch.addressAfterMove()
+	return ch
 }
 
 func (h Handout) totalMinutes() (sum int) {
@@ -99,15 +99,15 @@ func (h Handout) gridChapters() []shownChapter {
 
 // withoutGiveaway returns the chapter as a worksheet prints its grid. A grid that tries fixes only on the one case
 // that failed in an earlier grid must not name that case, because a student sees both grids at once.
-func (l shownChapter) withoutGiveaway() shownChapter {
-	hasEarlierResult := slices.ContainsFunc(l.Experiment.Trials, func(t walkthrough.Trial) bool { return t.IsKnown })
-	if len(l.Experiment.Columns) > 1 || !hasEarlierResult {
-		return l
+func (ch shownChapter) withoutGiveaway() shownChapter {
+	hasEarlierResult := slices.ContainsFunc(ch.Experiment.Trials, func(t walkthrough.Trial) bool { return t.IsKnown })
+	if len(ch.Experiment.Columns) > 1 || !hasEarlierResult {
+		return ch
 	}
-	grid := *l.Experiment // other requests share the walkthrough
+	grid := *ch.Experiment // other requests share the walkthrough
 	grid.Columns = []string{"the case that failed without a fix"}
-	l.Experiment = &grid
-	return l
+	ch.Experiment = &grid
+	return ch
 }
 
 // questionChapters returns the chapters that the answer key covers.

@@ -15,15 +15,15 @@ import (
 // own. Back, Next and the progress bar follow the lecture's stops instead.
 
 // stop returns the chapter's stop in its lecture. Outside a lecture it is the zero Stop.
-func (l shownChapter) stop() walkthrough.Stop {
-	if l.lecture == nil {
+func (ch shownChapter) stop() walkthrough.Stop {
+	if ch.lecture == nil {
 		return walkthrough.Stop{}
 	}
-	return l.lecture.Stops[l.position]
+	return ch.lecture.Stops[ch.position]
 }
 
 // beginsBug reports whether a lecture turns to another bug with this chapter.
-func (l shownChapter) beginsBug() bool { return l.stop().Bug > 0 && l.index == 0 }
+func (ch shownChapter) beginsBug() bool { return ch.stop().Bug > 0 && ch.index == 0 }
 
 // bugLabel returns words such as "Bug 2 of 3 · HDDS-17579".
 func bugLabel(lecture *walkthrough.Lecture, bug int) string {
@@ -43,54 +43,54 @@ func groupedStops(lecture *walkthrough.Lecture) (groups [][]walkthrough.Stop) {
 }
 
 // dotClasses returns the classes that the dot with index i has in the progress bar of a lecture.
-func (l shownChapter) dotClasses(i int) map[string]bool {
-	if l.lecture == nil {
+func (ch shownChapter) dotClasses(i int) map[string]bool {
+	if ch.lecture == nil {
 		return nil
 	}
-	stops := l.lecture.Stops
+	stops := ch.lecture.Stops
 	return map[string]bool{"own": stops[i].Bug == 0, "begins": i > 0 && stops[i].Bug != stops[i-1].Bug}
 }
 
 // previousChapter returns where Back leads. ok is false in the first chapter.
-func (l shownChapter) previousChapter() (at address.Chapter, ok bool) {
-	if l.lecture != nil {
-		return l.lecture.Stops[max(0, l.position-1)].At, l.position > 0
+func (ch shownChapter) previousChapter() (at address.Chapter, ok bool) {
+	if ch.lecture != nil {
+		return ch.lecture.Stops[max(0, ch.position-1)].At, ch.position > 0
 	}
-	return l.chapterAddress(l.whole.Chapters[max(0, l.index-1)]), l.index > 0
+	return ch.chapterAddress(ch.whole.Chapters[max(0, ch.index-1)]), ch.index > 0
 }
 
 // nextChapter returns the chapter to which Next leads. ok is false where the walkthrough or the lecture ends.
-func (l shownChapter) nextChapter() (at address.Chapter, ok bool) {
-	if l.lecture != nil && l.position+1 < len(l.lecture.Stops) {
-		return l.lecture.Stops[l.position+1].At, true
+func (ch shownChapter) nextChapter() (at address.Chapter, ok bool) {
+	if ch.lecture != nil && ch.position+1 < len(ch.lecture.Stops) {
+		return ch.lecture.Stops[ch.position+1].At, true
 	}
-	if l.lecture != nil || l.isFinalChapter() {
+	if ch.lecture != nil || ch.isFinalChapter() {
 		return at, false
 	}
-	return l.chapterAddress(l.whole.Chapters[l.index+1]), true
+	return ch.chapterAddress(ch.whole.Chapters[ch.index+1]), true
 }
 
 // firstChapter returns the beginning of the lecture, or else of the walkthrough.
-func (l shownChapter) firstChapter() address.Chapter {
-	if l.lecture != nil {
-		return l.lecture.Stops[0].At
+func (ch shownChapter) firstChapter() address.Chapter {
+	if ch.lecture != nil {
+		return ch.lecture.Stops[0].At
 	}
-	return l.chapterAddress(l.whole.Chapters[0])
+	return ch.chapterAddress(ch.whole.Chapters[0])
 }
 
 // isInWalkthrough reports whether the chapter's walkthrough has an address. In a lecture, the next chapter may be
 // in another one, even with the same name.
-func (l shownChapter) isInWalkthrough(at address.Chapter) bool {
-	i, _ := walkthrough.Find(l.whole.Abouts(), at)
-	return i >= 0 && at.Scenario == l.at.Scenario
+func (ch shownChapter) isInWalkthrough(at address.Chapter) bool {
+	i, _ := walkthrough.Find(ch.whole.Abouts(), at)
+	return i >= 0 && at.Scenario == ch.at.Scenario
 }
 
 // anchor returns the ID of the chapter in a handout.
-func (l shownChapter) anchor() string {
-	if l.lecture != nil {
-		return l.at.Scenario.ID + "-" + l.Name
+func (ch shownChapter) anchor() string {
+	if ch.lecture != nil {
+		return ch.at.Scenario.ID + "-" + ch.Name
 	}
-	return l.Name
+	return ch.Name
 }
 
 // kindLabel returns what a primer or a lecture shows in place of an issue key, or "" for the walkthrough of a report.
@@ -105,25 +105,25 @@ func kindLabel(w *walkthrough.Walkthrough) string {
 }
 
 // drawsRun reports whether the chapter draws a run of its scenario, and not the map or several bugs.
-func (l shownChapter) drawsRun() bool { return !l.Overview && l.Panels == nil }
+func (ch shownChapter) drawsRun() bool { return !ch.Overview && ch.Panels == nil }
 
 // panelDiagram renders the diagram of the panel with index i. While the chapter's question is open, it lacks the signs
 // that compare its replicas, which would give the answer away.
-func (l shownChapter) panelDiagram(i int) templ.Component {
-	panel := l.Panels[i]
+func (ch shownChapter) panelDiagram(i int) templ.Component {
+	panel := ch.Panels[i]
 	part := panel.Failure
-	if l.isTurnDone() {
+	if ch.isTurnDone() {
 		part = panel.Waited
 	}
-	taught := l.newShownChapter(panel.Of, panel.At)
+	taught := ch.newShownChapter(panel.Of, panel.At)
 	taught.at.Answer = address.Revealed
 	at := part.At
-	st := diagram.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, at.Step)
-	diagram.NewAnnotator(analysis.Analyze(l.Replays.Known(), at)).Annotate(st, at.Step)
+	st := diagram.New(at.Scenario, analysis.ReplayWith(ch.Replays.Replay, at).Trace, at.Step, at.Step)
+	diagram.NewAnnotator(analysis.Analyze(ch.Replays.Known(), at)).Annotate(st, at.Step)
 	st = st.Cut(taught.onlyDrawnParts)
 	o := diagram.Options{
-		ID: fmt.Sprintf("%s-bug%d-", l.Name, i), Label: at.Scenario.Title,
-		Compact: true, OmitsSigns: l.isTurnPending(), Blank: part.IsBlank, BlankMark: part.IsBlankMark,
+		ID: fmt.Sprintf("%s-bug%d-", ch.Name, i), Label: at.Scenario.Title,
+		Compact: true, OmitsSigns: ch.isTurnPending(), Blank: part.IsBlank, BlankMark: part.IsBlankMark,
 	}
 	return st.Render(o)
 }

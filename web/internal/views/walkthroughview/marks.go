@@ -21,26 +21,26 @@ const noFailure = "none"
 
 // offersMarks reports whether the reader can mark cells. They cannot if the address has a guess, because the page
 // then asks about that one cell.
-func (l shownChapter) offersMarks() bool { return l.at.Guess == "" }
+func (ch shownChapter) offersMarks() bool { return ch.at.Guess == "" }
 
-func (l shownChapter) votesOnEachCell() bool {
-	return !l.offersMarks() || len(l.openTrials()) > maxMarkedInClass
+func (ch shownChapter) votesOnEachCell() bool {
+	return !ch.offersMarks() || len(ch.openTrials()) > maxMarkedInClass
 }
 
 // awaitsMarks reports whether the chapter asks the reader which cells of its experiment fail.
-func (l shownChapter) awaitsMarks() bool {
-	return l.Experiment != nil && l.votedTrial() == nil && l.isUntouched()
+func (ch shownChapter) awaitsMarks() bool {
+	return ch.Experiment != nil && ch.votedTrial() == nil && ch.isUntouched()
 }
 
-func (l shownChapter) isMarked(key string) bool { return lists(l.at.Marks, key) }
+func (ch shownChapter) isMarked(key string) bool { return lists(ch.at.Marks, key) }
 
 // isJudged reports whether the grid says if the reader was right about a cell. It does if the result is shown, and
 // the reader had made a prediction before they saw it.
-func (l shownChapter) isJudged(t *walkthrough.Trial) bool {
-	if !l.showsResultOf(t) || lists(l.at.Seen, t.Key) {
+func (ch shownChapter) isJudged(t *walkthrough.Trial) bool {
+	if !ch.showsResultOf(t) || lists(ch.at.Seen, t.Key) {
 		return false
 	}
-	return l.at.Marks != "" || lists(l.at.Tried, t.Key)
+	return ch.at.Marks != "" || lists(ch.at.Tried, t.Key)
 }
 
 // judgement returns what the grid says of a prediction, beside the result of its cell.
@@ -56,42 +56,42 @@ func judgement(t *walkthrough.Trial, isMarked bool) (words string, isRight bool)
 
 // markAttrs returns the attributes of the link that sets or clears the mark of a cell. It leads nowhere once the
 // cell is being tried.
-func (l shownChapter) markAttrs(t *walkthrough.Trial) templ.Attributes {
+func (ch shownChapter) markAttrs(t *walkthrough.Trial) templ.Attributes {
 	a := templ.Attributes{
-		"data-marked": l.isMarked(t.Key),
-		"data-name":   l.trialName(t),
-		"data-tried":  l.showsResultOf(t),
-		"data-judged": l.isJudged(t),
+		"data-marked": ch.isMarked(t.Key),
+		"data-name":   ch.trialName(t),
+		"data-tried":  ch.showsResultOf(t),
+		"data-judged": ch.isJudged(t),
 	}
-	if l.showsResultOf(t) || t == l.shownTrial() {
+	if ch.showsResultOf(t) || t == ch.shownTrial() {
 		return a
 	}
-	if l.shownTrial() == nil {
+	if ch.shownTrial() == nil {
 		// Marking skips the steps that lead up to the experiment. It does not skip the steps of a cell that is
 		// playing.
-		l.at = l.addressAfterPlayback()
+		ch.at = ch.addressAfterPlayback()
 	}
-	at := l.withProgress() // records the cell shown as tried, so that the new mark is no prediction for it
-	at.Marks = l.listCells(func(key string) bool { return l.isMarked(key) != (key == t.Key) })
-	a["href"] = l.addressURL(at)
-	l.at = at
+	at := ch.withProgress() // records the cell shown as tried, so that the new mark is no prediction for it
+	at.Marks = ch.listCells(func(key string) bool { return ch.isMarked(key) != (key == t.Key) })
+	a["href"] = ch.addressURL(at)
+	ch.at = at
 	if at.HasStep {
-		maps.Copy(a, l.playbackAttrs(at.Step)) // the cell that is playing continues after the click
+		maps.Copy(a, ch.playbackAttrs(at.Step)) // the cell that is playing continues after the click
 	}
 	return a
 }
 
 // noFailureAttrs returns the attributes of the link "None of them", which can be chosen until a cell is tried.
-func (l shownChapter) noFailureAttrs() templ.Attributes {
-	a := templ.Attributes{"data-marked": l.at.Marks == noFailure, "data-name": "None of them"}
-	if !l.isUntouched() {
+func (ch shownChapter) noFailureAttrs() templ.Attributes {
+	a := templ.Attributes{"data-marked": ch.at.Marks == noFailure, "data-name": "None of them"}
+	if !ch.isUntouched() {
 		return a
 	}
-	at := l.addressAfterPlayback()
+	at := ch.addressAfterPlayback()
 	at.Marks = noFailure
-	if l.at.Marks == noFailure {
+	if ch.at.Marks == noFailure {
 		at.Marks = ""
 	}
-	a["href"] = l.addressURL(at)
+	a["href"] = ch.addressURL(at)
 	return a
 }

@@ -35,21 +35,21 @@ func (names diagramNames) add(name string, r referent) {
 
 // drawnNames returns the names of the nodes and the introduced places of a scene. A place goes by
 // its title and its short name. Titles take precedence.
-func (l shownChapter) drawnNames(drawing scene.Scene) diagramNames {
-	if !l.drawsRun() || l.whole.IsExplicit {
+func (ch shownChapter) drawnNames(drawing scene.Scene) diagramNames {
+	if !ch.drawsRun() || ch.whole.IsExplicit {
 		return nil
 	}
 	names := diagramNames{}
 	titles := diagramNames{}
 	for _, n := range drawing.Nodes {
-		titles.add(l.at.Scenario.TitleOf(n.Key), referent{"node", n.Key})
+		titles.add(ch.at.Scenario.TitleOf(n.Key), referent{"node", n.Key})
 		for _, p := range n.Places {
-			if l.shownPart().IsBlank(n, p) {
+			if ch.shownPart().IsBlank(n, p) {
 				continue
 			}
 			place := referent{"place", p.ID()}
 			titles.add(p.Title, place)
-			names.add(l.shortName(p.Title), place)
+			names.add(ch.shortName(p.Title), place)
 		}
 	}
 	maps.Copy(names, titles)
@@ -58,13 +58,13 @@ func (l shownChapter) drawnNames(drawing scene.Scene) diagramNames {
 
 // shortName returns the noun of a title of two words, such as "cache" for "Table cache". It is empty
 // unless the glossary has the title or the noun, since "To evict" and "Term 2" have none.
-func (l shownChapter) shortName(title string) string {
+func (ch shownChapter) shortName(title string) string {
 	words := strings.Fields(title)
 	if len(words) != 2 {
 		return ""
 	}
 	for _, name := range []string{title, words[1]} {
-		if _, ok := systems.Of(l.at.Scenario).Term(name); ok {
+		if _, ok := systems.Of(ch.at.Scenario).Term(name); ok {
 			return words[1]
 		}
 	}

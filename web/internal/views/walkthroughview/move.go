@@ -56,23 +56,23 @@ func anyComponentRuns(setup engine.Setup, version string) bool {
 
 // nodeHeaderControls returns the patch switch of a node, or else the label of its version and the
 // button of the reader's move. The node's header has room for them, so they cover and move nothing.
-func (l shownChapter) nodeHeaderControls(n scene.Node) templ.Component {
-	if !l.isPrinted && l.Move != nil && l.Move.IsFlip() && slices.Contains(l.Move.Components(), n.Key) {
-		return l.patchSwitch(n.Key)
+func (ch shownChapter) nodeHeaderControls(n scene.Node) templ.Component {
+	if !ch.isPrinted && ch.Move != nil && ch.Move.IsFlip() && slices.Contains(ch.Move.Components(), n.Key) {
+		return ch.patchSwitch(n.Key)
 	}
 	var all []templ.Component
-	setup := l.shownPart().At.Setup
+	setup := ch.shownPart().At.Setup
 	if label := versionLabel(setup, n.Key); setupwords.MayUpgrade(setup, n.Key) {
-		at := l.shownState()
-		running, _ := diagram.NodeVersion(setup, l.Replays.Replay(setup, at.Schedule), at.Step, n.Key)
+		at := ch.shownState()
+		running, _ := diagram.NodeVersion(setup, ch.Replays.Replay(setup, at.Schedule), at.Step, n.Key)
 		all = append(all, changingVersionTag(cmp.Or(running, label)))
 	} else if label != "" {
-		all = append(all, versionTag(cmp.Or(l.trialFixName(), label)))
+		all = append(all, versionTag(cmp.Or(ch.trialFixName(), label)))
 	}
-	if n.Size != scene.Outside && l.hasMoveButtonOn(n) {
-		all = append(all, l.moveButton())
+	if n.Size != scene.Outside && ch.hasMoveButtonOn(n) {
+		all = append(all, ch.moveButton())
 	}
-	if all == nil && n.Role == "" && !l.isReaderNote() && l.picture().labelled[n.Key] {
+	if all == nil && n.Role == "" && !ch.isReaderNote() && ch.picture().labelled[n.Key] {
 		return labelPlaceholder()
 	}
 	return templ.Join(all...)
@@ -80,40 +80,40 @@ func (l shownChapter) nodeHeaderControls(n scene.Node) templ.Component {
 
 // nodeFooterButton returns the button of the reader's move for a node that is drawn as a flat bar, such as a
 // client. It returns nil for other nodes, which have the button in their header.
-func (l shownChapter) nodeFooterButton(n scene.Node) templ.Component {
-	if n.Size != scene.Outside || !l.hasMoveButtonOn(n) {
+func (ch shownChapter) nodeFooterButton(n scene.Node) templ.Component {
+	if n.Size != scene.Outside || !ch.hasMoveButtonOn(n) {
 		return nil
 	}
-	return l.moveButton()
+	return ch.moveButton()
 }
 
 // hasMoveButtonOn reports whether the button of the reader's move is on node n. A choice between
 // two orders is beside the text instead.
-func (l shownChapter) hasMoveButtonOn(n scene.Node) bool {
-	if l.isPrinted || l.Move == nil {
+func (ch shownChapter) hasMoveButtonOn(n scene.Node) bool {
+	if ch.isPrinted || ch.Move == nil {
 		return false
 	}
-	choosesOrder := l.Move.IsFlip() || l.Move.Rival() != nil
-	return !choosesOrder && l.Move.Event.Component == n.Key
+	choosesOrder := ch.Move.IsFlip() || ch.Move.Rival() != nil
+	return !choosesOrder && ch.Move.Event.Component == n.Key
 }
 
 // moveButtonText returns the text on the button of the move.
-func (l shownChapter) moveButtonText() string {
-	return controls.StepCommand(l.Shown.Trace(), l.Move.At.Step)
+func (ch shownChapter) moveButtonText() string {
+	return controls.StepCommand(ch.Shown.Trace(), ch.Move.At.Step)
 }
 
 // controlsWithoutNode returns the controls of the move whose component the scene does not draw.
-func (l shownChapter) controlsWithoutNode(drawing scene.Scene) []templ.Component {
-	if l.Move == nil || l.Move.Rival() != nil {
+func (ch shownChapter) controlsWithoutNode(drawing scene.Scene) []templ.Component {
+	if ch.Move == nil || ch.Move.Rival() != nil {
 		return nil
 	}
 	var all []templ.Component
-	for _, key := range l.Move.Components() {
+	for _, key := range ch.Move.Components() {
 		switch isDrawn := key != "" && drawing.Node(key).Key == key; {
-		case l.Move.IsFlip() && !isDrawn:
-			all = append(all, l.patchSwitch(key))
-		case !l.Move.IsFlip() && !isDrawn:
-			all = append(all, l.moveButton())
+		case ch.Move.IsFlip() && !isDrawn:
+			all = append(all, ch.patchSwitch(key))
+		case !ch.Move.IsFlip() && !isDrawn:
+			all = append(all, ch.moveButton())
 		}
 	}
 	return all
@@ -121,47 +121,47 @@ func (l shownChapter) controlsWithoutNode(drawing scene.Scene) []templ.Component
 
 // switchState returns the label of a component's switch, whether it is on, and whether the reader
 // has yet to flip it.
-func (l shownChapter) switchState(component string) (label string, isOn, isDue bool) {
-	isFlipped := slices.Contains(l.flippedComponents(), component)
-	isDue = !isFlipped && !l.at.HasStep
-	if label := versionLabel(l.Move.At.Setup, component); label == patchedLabel {
+func (ch shownChapter) switchState(component string) (label string, isOn, isDue bool) {
+	isFlipped := slices.Contains(ch.flippedComponents(), component)
+	isDue = !isFlipped && !ch.at.HasStep
+	if label := versionLabel(ch.Move.At.Setup, component); label == patchedLabel {
 		return "patch", isFlipped, isDue
 	} else if label != "" {
 		return label, isFlipped, isDue
 	}
-	return versionLabel(l.Before.At.Setup, component), !isFlipped, isDue
+	return versionLabel(ch.Before.At.Setup, component), !isFlipped, isDue
 }
 
 // addressAfterMove returns the address after the move, with the reader's guess as the answer.
-func (l shownChapter) addressAfterMove() address.Chapter {
-	at := l.at.Plain()
-	at.Answer = cmp.Or(l.addressBeforeTurn().Guess, address.Revealed)
+func (ch shownChapter) addressAfterMove() address.Chapter {
+	at := ch.at.Plain()
+	at.Answer = cmp.Or(ch.addressBeforeTurn().Guess, address.Revealed)
 	return at
 }
 
 // turnButtonAttrs returns the attributes of a button of the chapter's form that leads to another
 // address of the chapter.
-func (l shownChapter) turnButtonAttrs(to address.Chapter) templ.Attributes {
+func (ch shownChapter) turnButtonAttrs(to address.Chapter) templ.Attributes {
 	a := templ.Attributes{"name": "answer", "value": to.Answer}
-	maps.Copy(a, l.playbackAttrsFor(to))
+	maps.Copy(a, ch.playbackAttrsFor(to))
 	return a
 }
 
 // describeMove returns the chapter's move in words.
-func (l shownChapter) describeMove() string {
-	if l.Move.IsFlip() {
-		return l.describeFlippedVersions(l.Move.Components())
+func (ch shownChapter) describeMove() string {
+	if ch.Move.IsFlip() {
+		return ch.describeFlippedVersions(ch.Move.Components())
 	}
-	return l.Move.Sentence + "."
+	return ch.Move.Sentence + "."
 }
 
 // describeFlippedVersions returns a sentence for each component on the version that it runs after
 // its switch is flipped.
-func (l shownChapter) describeFlippedVersions(components []string) string {
+func (ch shownChapter) describeFlippedVersions(components []string) string {
 	var all []string
 	for _, key := range components {
-		title := l.at.Scenario.TitleOf(key)
-		switch label := versionLabel(l.Move.At.Setup, key); label {
+		title := ch.at.Scenario.TitleOf(key)
+		switch label := versionLabel(ch.Move.At.Setup, key); label {
 		case "":
 			all = append(all, title+" is unpatched.")
 		case patchedLabel:

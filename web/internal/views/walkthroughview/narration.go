@@ -19,13 +19,13 @@ var placeholderPattern = regexp.MustCompile(`(?:\{\{(.*?)\}\}|\[\[(.*?)\]\])([.,
 
 // renderNarration converts a narration from Markdown to HTML, and fills its placeholders with the
 // values of p. It leaves out raw HTML.
-func (l shownChapter) renderNarration(markdown string, p walkthrough.Part) string {
+func (ch shownChapter) renderNarration(markdown string, p walkthrough.Part) string {
 	var filled []string // pairs of a marker, which survives Markdown, and the HTML that replaces it afterwards
 	markdown = placeholderPattern.ReplaceAllStringFunc(markdown, func(mark string) string {
 		m := placeholderPattern.FindStringSubmatch(mark)
-		says, isLong := l.fillPlaceholder(m[1], p)
+		says, isLong := ch.fillPlaceholder(m[1], p)
 		if strings.HasPrefix(mark, "[[") {
-			says = l.renderTerm(m[2])
+			says = ch.renderTerm(m[2])
 			isLong = false
 		}
 		says += m[3]
@@ -44,44 +44,44 @@ func (l shownChapter) renderNarration(markdown string, p walkthrough.Part) strin
 }
 
 // renderInline renders one paragraph without the element around it.
-func (l shownChapter) renderInline(markdown string, p walkthrough.Part) string {
-	return strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(l.renderNarration(markdown, p)), "<p>"), "</p>")
+func (ch shownChapter) renderInline(markdown string, p walkthrough.Part) string {
+	return strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(ch.renderNarration(markdown, p)), "<p>"), "</p>")
 }
 
 // fillPlaceholder returns the HTML for a placeholder in the state of p, and whether it may need a
 // line break. An invalid placeholder stays as it is, and a test of the walkthroughs reports it.
-func (l shownChapter) fillPlaceholder(mark string, p walkthrough.Part) (says string, isLong bool) {
+func (ch shownChapter) fillPlaceholder(mark string, p walkthrough.Part) (says string, isLong bool) {
 	m, err := p.Fill(mark)
 	text := html.EscapeString(m.Text)
 	switch {
 	case err != nil:
 		return "<code>" + html.EscapeString("{{"+mark+"}}") + "</code>", true
 	case m.Place != "" || m.Targets != "":
-		return l.renderPointer(m), true
+		return ch.renderPointer(m), true
 	case m.Cell != "":
 		const short = 24 // letters that need no second line
 		return `<span class="cell told">` + text + "</span>", len(m.Text) > short
 	case m.Component != "":
-		return `<b class="part">` + l.renderPointer(m) + "</b>", false
+		return `<b class="part">` + ch.renderPointer(m) + "</b>", false
 	case m.Claim.ID != "":
-		return fmt.Sprintf(`<a href="%s">%s</a>`, html.EscapeString(l.Places.Claim(p.At.Scenario, m.Claim)), text), false
+		return fmt.Sprintf(`<a href="%s">%s</a>`, html.EscapeString(ch.Places.Claim(p.At.Scenario, m.Claim)), text), false
 	}
 	return "<b>" + text + "</b>", true
 }
 
 // renderTerm returns the HTML of a glossary term, with its explanation as a tip. In a handout it
 // links to the glossary instead.
-func (l shownChapter) renderTerm(mark string) string {
+func (ch shownChapter) renderTerm(mark string) string {
 	name, word, ok := strings.Cut(mark, "|")
 	if !ok {
 		word = name
 	}
-	t, known := systems.Of(l.at.Scenario).Term(name)
+	t, known := systems.Of(ch.at.Scenario).Term(name)
 	word = html.EscapeString(word)
 	switch {
 	case !known:
 		return word
-	case l.isPrinted:
+	case ch.isPrinted:
 		return fmt.Sprintf(`<a class="term" href="#%s">%s</a>`, t.Key(), word)
 	}
 	means := t.Means

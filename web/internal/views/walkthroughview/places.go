@@ -34,22 +34,22 @@ type pictureKey struct {
 }
 
 // picture returns the chapter's picture. It is cached, because computing it draws the scenes of the whole walkthrough.
-func (l shownChapter) picture() picture {
-	key := pictureKey{l.whole, l.Name}
-	find, _ := l.pictures.LoadOrStore(key, sync.OnceValue(func() picture {
-		found := l.findPicture()
-		found.labelled = labelledNodes(l.Chapter)
-		found.isCauseKnown = l.index > 1 && slices.ContainsFunc(l.whole.Chapters[1:l.index], l.marksCause)
+func (ch shownChapter) picture() picture {
+	key := pictureKey{ch.whole, ch.Name}
+	find, _ := ch.pictures.LoadOrStore(key, sync.OnceValue(func() picture {
+		found := ch.findPicture()
+		found.labelled = labelledNodes(ch.Chapter)
+		found.isCauseKnown = ch.index > 1 && slices.ContainsFunc(ch.whole.Chapters[1:ch.index], ch.marksCause)
 		return found
 	}))
 	return find.(func() picture)()
 }
 
 // marksCause reports whether the diagram marks the cause of the bug in the last state of a chapter.
-func (l shownChapter) marksCause(c walkthrough.Chapter) bool {
+func (ch shownChapter) marksCause(c walkthrough.Chapter) bool {
 	at := c.Shown.At
-	st := diagram.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, at.Step)
-	if f := analysis.Analyze(l.Replays.Known(), at).Extended; f != nil {
+	st := diagram.New(at.Scenario, analysis.ReplayWith(ch.Replays.Replay, at).Trace, at.Step, at.Step)
+	if f := analysis.Analyze(ch.Replays.Known(), at).Extended; f != nil {
 		st.Judge(f.At(at.Step))
 	}
 	return st.Scene.HasFlag(scene.Cause)
@@ -61,25 +61,25 @@ func (l shownChapter) marksCause(c walkthrough.Chapter) bool {
 //   - Main chapters with the same number of servers share a picture.
 //   - Maintainers' chapters with the same setup share a picture. They use the picture of the main part instead if
 //     that part has their setup and all their places.
-func (l shownChapter) findPicture() picture {
-	if l.First().IsArranged() {
-		return arrangementOf(l.Chapter)
+func (ch shownChapter) findPicture() picture {
+	if ch.First().IsArranged() {
+		return arrangementOf(ch.Chapter)
 	}
-	if l.isOpeningFailure() {
-		return pictureOf(l.Chapter)
+	if ch.isOpeningFailure() {
+		return pictureOf(ch.Chapter)
 	}
-	main := l.whole.Chapters[:l.whole.Main()]
-	rest := l.whole.Chapters[l.whole.Main():]
-	if l.beginsWithFailure() {
+	main := ch.whole.Chapters[:ch.whole.Main()]
+	rest := ch.whole.Chapters[ch.whole.Main():]
+	if ch.beginsWithFailure() {
 		main = main[1:]
 	}
-	if !l.Maintainers {
-		servers := countServers(l.Chapter)
+	if !ch.Maintainers {
+		servers := countServers(ch.Chapter)
 		return pictureOf(slices.DeleteFunc(slices.Clone(main), func(c walkthrough.Chapter) bool { return countServers(c) != servers })...)
 	}
 	shared := pictureOf(main...)
-	own := pictureOf(slices.DeleteFunc(slices.Clone(rest), func(c walkthrough.Chapter) bool { return !l.sharesSetupWith(c) })...)
-	if slices.ContainsFunc(main, l.sharesSetupWith) && shared.includes(own) {
+	own := pictureOf(slices.DeleteFunc(slices.Clone(rest), func(c walkthrough.Chapter) bool { return !ch.sharesSetupWith(c) })...)
+	if slices.ContainsFunc(main, ch.sharesSetupWith) && shared.includes(own) {
 		return shared
 	}
 	return own
@@ -119,8 +119,8 @@ func allParts(c walkthrough.Chapter) []walkthrough.Part {
 }
 
 // sharesSetupWith reports whether both chapters show one setup, before or after the reader's turn.
-func (l shownChapter) sharesSetupWith(c walkthrough.Chapter) bool {
-	own := []engine.Setup{l.First().At.Setup, l.Shown.At.Setup}
+func (ch shownChapter) sharesSetupWith(c walkthrough.Chapter) bool {
+	own := []engine.Setup{ch.First().At.Setup, ch.Shown.At.Setup}
 	return slices.Contains(own, c.First().At.Setup) || slices.Contains(own, c.Shown.At.Setup)
 }
 
@@ -190,8 +190,8 @@ func discussedPlaces(c walkthrough.Chapter) map[string]bool {
 }
 
 // namesTitleOf reports whether the chapter's text has the title of a place, even without one of its values.
-func (l shownChapter) namesTitleOf(p scene.Place) bool {
-	return strings.Contains(spacedWords(l.Before.Text+" "+l.Shown.Text), spacedWords(p.Title))
+func (ch shownChapter) namesTitleOf(p scene.Place) bool {
+	return strings.Contains(spacedWords(ch.Before.Text+" "+ch.Shown.Text), spacedWords(p.Title))
 }
 
 // spacedWords returns the words of a text in lower case, each between spaces.

@@ -19,24 +19,24 @@ type playback struct {
 // playbackRange returns the steps that lead to the part shown: from the reader's turn, or from the previous chapter.
 // The chapter after the opening failure plays from the start. A good run and a summary play their steps only if the
 // reader asks.
-func (l shownChapter) playbackRange() playback {
-	if l.isReaderNote() {
-		return l.notePlayback()
+func (ch shownChapter) playbackRange() playback {
+	if ch.isReaderNote() {
+		return ch.notePlayback()
 	}
-	part := l.shownPart()
+	part := ch.shownPart()
 	end := part.At.Step
 	none := playback{from: end, to: end}
-	if t := l.shownTrial(); t != nil {
+	if t := ch.shownTrial(); t != nil {
 		return playback{from: t.From, to: end, showsStart: true}
 	}
-	if l.votedTrial() != nil {
+	if ch.votedTrial() != nil {
 		return none
 	}
-	if d := l.chosenDetour(); d != nil {
-		return playback{from: d.From, to: end, showsStart: !l.showsHarmlessOrder()}
+	if d := ch.chosenDetour(); d != nil {
+		return playback{from: d.From, to: end, showsStart: !ch.showsHarmlessOrder()}
 	}
-	if l.isTurnDone() && l.Move != nil && l.Move.IsFlip() {
-		flipped := l.Move.At
+	if ch.isTurnDone() && ch.Move != nil && ch.Move.IsFlip() {
+		flipped := ch.Move.At
 		if flipped.Setup != part.At.Setup || flipped.Step > end {
 			return none
 		}
@@ -45,20 +45,20 @@ func (l shownChapter) playbackRange() playback {
 		}
 		return playback{from: flipped.Step, to: end, showsStart: true}
 	}
-	previous := l.Before
-	if !l.isTurnDone() {
-		if l.Summary || l.showsVersus() || l.isGoodRun() {
+	previous := ch.Before
+	if !ch.isTurnDone() {
+		if ch.Summary || ch.showsVersus() || ch.isGoodRun() {
 			return playback{to: end, isOptional: true}
 		}
-		if l.index == 0 {
+		if ch.index == 0 {
 			return none
 		}
-		previous = l.whole.Chapters[l.index-1].Shown
+		previous = ch.whole.Chapters[ch.index-1].Shown
 	}
 	if step, fresh, back := part.Since(previous); !fresh && !back {
 		return playback{from: step, to: end}
 	}
-	if l.index == 1 && l.beginsWithFailure() && !l.isTurnDone() { // after the opening failure, the walkthrough starts over from step 0
+	if ch.index == 1 && ch.beginsWithFailure() && !ch.isTurnDone() { // after the opening failure, the walkthrough starts over from step 0
 		return playback{to: end, showsStart: true}
 	}
 	return none
@@ -66,23 +66,23 @@ func (l shownChapter) playbackRange() playback {
 
 // playbackAttrs returns the attributes that make the script play the steps from first to the end of
 // the playback, or nil if there are none.
-func (l shownChapter) playbackAttrs(first int) templ.Attributes {
-	w := l.playbackRange()
+func (ch shownChapter) playbackAttrs(first int) templ.Attributes {
+	w := ch.playbackRange()
 	if first >= w.to {
 		return nil
 	}
-	return templ.Attributes{"data-first": first, "data-last": w.to, "data-end": l.addressURL(l.addressAfterPlayback())}
+	return templ.Attributes{"data-first": first, "data-last": w.to, "data-end": ch.addressURL(ch.addressAfterPlayback())}
 }
 
 // playButtonAttrs returns the playback attributes of Play and Replay. They also name the next key event, or else the
 // last step, at which the script stops if the reader asks for less motion.
-func (l shownChapter) playButtonAttrs(first int) templ.Attributes {
-	attrs := l.playbackAttrs(first)
+func (ch shownChapter) playButtonAttrs(first int) templ.Attributes {
+	attrs := ch.playbackAttrs(first)
 	if attrs == nil {
 		return nil
 	}
-	w := l.playbackRange()
-	run := l.shownPart().Trace()
+	w := ch.playbackRange()
+	run := ch.shownPart().Trace()
 	attrs["data-next-key-event"] = w.to
 	for step := max(first, w.from+1); step < min(w.to, run.Len()); step++ {
 		if run.KeyEvent(step).Name != "" {
@@ -95,15 +95,15 @@ func (l shownChapter) playButtonAttrs(first int) templ.Attributes {
 
 // playbackAttrsFor returns the attributes with which a control plays the steps that lead to another
 // address of the walkthrough, or nil if none should play.
-func (l shownChapter) playbackAttrsFor(at address.Chapter) templ.Attributes {
-	next := l.newShownChapter(l.whole, at)
+func (ch shownChapter) playbackAttrsFor(at address.Chapter) templ.Attributes {
+	next := ch.newShownChapter(ch.whole, at)
 	w := next.playbackRange()
-	isSameChapter := next.Name == l.Name
+	isSameChapter := next.Name == ch.Name
 	if w.isOptional || isSameChapter && next.isTurnPending() {
 		return nil
 	}
-	toHarmlessOrder := next.showsHarmlessOrder() && l.isTurnDone()
-	toFailingOrder := l.showsHarmlessOrder() && next.isTurnDone()
+	toHarmlessOrder := next.showsHarmlessOrder() && ch.isTurnDone()
+	toFailingOrder := ch.showsHarmlessOrder() && next.isTurnDone()
 	switchesOrder := isSameChapter && (toHarmlessOrder || toFailingOrder)
 	if w.showsStart || switchesOrder {
 		return next.playbackAttrs(w.from)
@@ -113,28 +113,28 @@ func (l shownChapter) playbackAttrsFor(at address.Chapter) templ.Attributes {
 
 // nextButtonAttrs returns the playback attributes of the main button. It plays nothing if it only
 // skips to the end of the current playback, or leads to another walkthrough.
-func (l shownChapter) nextButtonAttrs(at address.Chapter) templ.Attributes {
-	if at == l.addressAfterPlayback() || !l.isInWalkthrough(at) {
+func (ch shownChapter) nextButtonAttrs(at address.Chapter) templ.Attributes {
+	if at == ch.addressAfterPlayback() || !ch.isInWalkthrough(at) {
 		return nil
 	}
-	return l.playbackAttrsFor(at)
+	return ch.playbackAttrsFor(at)
 }
 
 // addressAfterPlayback returns the chapter's address once its steps have played.
-func (l shownChapter) addressAfterPlayback() address.Chapter {
-	at := l.at
+func (ch shownChapter) addressAfterPlayback() address.Chapter {
+	at := ch.at
 	at.HasStep = false
 	at.Step = 0
 	return at
 }
 
 // addressAtPlaybackStep returns the address that shows one step of the playback.
-func (l shownChapter) addressAtPlaybackStep(step int) address.Chapter {
-	at := l.addressAfterPlayback()
-	if step < l.playbackRange().to {
+func (ch shownChapter) addressAtPlaybackStep(step int) address.Chapter {
+	at := ch.addressAfterPlayback()
+	if step < ch.playbackRange().to {
 		at.HasStep = true
 		at.Step = step
-		if l.chosenDetour() == nil && at.Guess != ownOrderGuess && !l.revealsVote() {
+		if ch.chosenDetour() == nil && at.Guess != ownOrderGuess && !ch.revealsVote() {
 			at.Guess = ""
 		}
 	}

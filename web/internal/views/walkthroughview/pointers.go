@@ -15,12 +15,12 @@ import (
 // renderPointer returns the HTML of a pointer: words in the text that the author has tied to a node, a place or
 // cells of the diagram. A pointer is inert until [activatePointers] is applied, because it may stand in the label of
 // a button.
-func (l shownChapter) renderPointer(m walkthrough.Mark) string {
+func (ch shownChapter) renderPointer(m walkthrough.Mark) string {
 	text := html.EscapeString(m.Text)
-	if !l.whole.IsExplicit || l.isPrinted || l.Overview {
+	if !ch.whole.IsExplicit || ch.isPrinted || ch.Overview {
 		return text
 	}
-	if m.Component != "" && l.Shown.OmitsNode(scene.Node{Key: m.Component}) {
+	if m.Component != "" && ch.Shown.OmitsNode(scene.Node{Key: m.Component}) {
 		return text
 	}
 	tag := "<span"

@@ -16,9 +16,9 @@ import (
 func lists(cells, key string) bool { return slices.Contains(strings.Split(cells, "."), key) }
 
 // openTrials returns the keys of the experiment's open cells: those whose results no earlier chapter has shown.
-func (l shownChapter) openTrials() (keys []string) {
-	for i := 0; l.Experiment != nil && i < len(l.Experiment.Trials); i++ {
-		if t := l.Experiment.Trials[i]; !t.IsKnown {
+func (ch shownChapter) openTrials() (keys []string) {
+	for i := 0; ch.Experiment != nil && i < len(ch.Experiment.Trials); i++ {
+		if t := ch.Experiment.Trials[i]; !t.IsKnown {
 			keys = append(keys, t.Key)
 		}
 	}
@@ -26,51 +26,51 @@ func (l shownChapter) openTrials() (keys []string) {
 }
 
 // listCells returns the keys of the open cells that isWanted selects, joined by ".".
-func (l shownChapter) listCells(isWanted func(key string) bool) string {
-	return strings.Join(slices.DeleteFunc(l.openTrials(), func(key string) bool { return !isWanted(key) }), ".")
+func (ch shownChapter) listCells(isWanted func(key string) bool) string {
+	return strings.Join(slices.DeleteFunc(ch.openTrials(), func(key string) bool { return !isWanted(key) }), ".")
 }
 
 // withKnownCells returns the chapter's address with its lists of cells cleaned up. Each list keeps only open
 // cells, without duplicates and in the order of the grid.
-func (l shownChapter) withKnownCells() address.Chapter {
-	at := l.at
-	at.Seen = l.listCells(func(key string) bool { return lists(l.at.Seen, key) })
-	at.Tried = l.listCells(func(key string) bool { return lists(l.at.Tried, key) && !lists(l.at.Seen, key) })
-	if at.Marks != noFailure || l.Experiment == nil {
-		at.Marks = l.listCells(l.isMarked)
+func (ch shownChapter) withKnownCells() address.Chapter {
+	at := ch.at
+	at.Seen = ch.listCells(func(key string) bool { return lists(ch.at.Seen, key) })
+	at.Tried = ch.listCells(func(key string) bool { return lists(ch.at.Tried, key) && !lists(ch.at.Seen, key) })
+	if at.Marks != noFailure || ch.Experiment == nil {
+		at.Marks = ch.listCells(ch.isMarked)
 	}
-	if l.at.Guess != "" {
+	if ch.at.Guess != "" {
 		at.Marks = "" // a page predicts either one cell by a guess, or all cells by marks
 	}
 	return at
 }
 
 // isListed reports whether the address lists a cell as tried, with or without a prediction.
-func (l shownChapter) isListed(key string) bool {
-	return lists(l.at.Tried, key) || lists(l.at.Seen, key)
+func (ch shownChapter) isListed(key string) bool {
+	return lists(ch.at.Tried, key) || lists(ch.at.Seen, key)
 }
 
 // isTried reports whether the reader has seen the end of a cell's run.
-func (l shownChapter) isTried(t *walkthrough.Trial) bool {
-	return l.isListed(t.Key) || t == l.restingTrial()
+func (ch shownChapter) isTried(t *walkthrough.Trial) bool {
+	return ch.isListed(t.Key) || t == ch.restingTrial()
 }
 
 // isUntouched reports whether the reader has yet to try the first cell.
-func (l shownChapter) isUntouched() bool {
-	return l.at.Tried == "" && l.at.Seen == "" && l.shownTrial() == nil
+func (ch shownChapter) isUntouched() bool {
+	return ch.at.Tried == "" && ch.at.Seen == "" && ch.shownTrial() == nil
 }
 
 // isBetweenResults reports whether a cell plays after the reader has seen a result. The introduction then stays the
 // small premise that it was beside that result.
-func (l shownChapter) isBetweenResults() bool {
-	return l.Experiment != nil && l.isPlayingChoice() && (l.at.Tried != "" || l.at.Seen != "")
+func (ch shownChapter) isBetweenResults() bool {
+	return ch.Experiment != nil && ch.isPlayingChoice() && (ch.at.Tried != "" || ch.at.Seen != "")
 }
 
 // nextPoint returns the first cell that the author wants every reader to see (IsPoint) and that this reader has
 // not tried, or nil.
-func (l shownChapter) nextPoint() *walkthrough.Trial {
-	for i := 0; l.Experiment != nil && i < len(l.Experiment.Trials); i++ {
-		if t := &l.Experiment.Trials[i]; t.IsPoint && !l.isTried(t) {
+func (ch shownChapter) nextPoint() *walkthrough.Trial {
+	for i := 0; ch.Experiment != nil && i < len(ch.Experiment.Trials); i++ {
+		if t := &ch.Experiment.Trials[i]; t.IsPoint && !ch.isTried(t) {
 			return t
 		}
 	}
@@ -80,26 +80,26 @@ func (l shownChapter) nextPoint() *walkthrough.Trial {
 // showsResultOf reports whether the grid shows how a cell ends. Once the reader has tried all cells that the
 // author wants them to see, the grid also shows the remaining results, except for a cell on which a class is still
 // voting.
-func (l shownChapter) showsResultOf(t *walkthrough.Trial) bool {
-	if t.IsKnown || l.isTried(t) {
+func (ch shownChapter) showsResultOf(t *walkthrough.Trial) bool {
+	if t.IsKnown || ch.isTried(t) {
 		return true
 	}
-	return l.nextPoint() == nil && t != l.votedTrial()
+	return ch.nextPoint() == nil && t != ch.votedTrial()
 }
 
 // withProgress returns the chapter's address, with the cell that has just played added to Tried, or to Seen if the
 // reader has made no prediction.
-func (l shownChapter) withProgress() address.Chapter {
-	t := l.restingTrial()
-	at := l.at
-	if t == nil || l.isListed(t.Key) {
+func (ch shownChapter) withProgress() address.Chapter {
+	t := ch.restingTrial()
+	at := ch.at
+	if t == nil || ch.isListed(t.Key) {
 		return at
 	}
 	list := &at.Seen
 	if at.Marks != "" {
 		list = &at.Tried
 	}
-	*list = l.listCells(func(key string) bool { return key == t.Key || lists(*list, key) })
+	*list = ch.listCells(func(key string) bool { return key == t.Key || lists(*list, key) })
 	return at
 }
 

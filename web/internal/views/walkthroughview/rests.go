@@ -5,9 +5,9 @@ import "interleave/engine/teach/walkthrough"
 // trialRests returns the steps at which the playback of a cell pauses, so that the reader can read the caption. It
 // pauses at each key event, except in the first steps that the reader has seen in another cell. It always pauses
 // at the cause of the bug. If that gives no pause, it pauses at the last key event.
-func (l shownChapter) trialRests(t *walkthrough.Trial) (rests []int) {
+func (ch shownChapter) trialRests(t *walkthrough.Trial) (rests []int) {
 	run := t.Trace()
-	known := l.lastKnownStep(t)
+	known := ch.lastKnownStep(t)
 	var lastKeyEvent []int
 	for step := t.From + 1; step <= t.At.Step; step++ {
 		event := run.KeyEvent(step)
@@ -27,12 +27,12 @@ func (l shownChapter) trialRests(t *walkthrough.Trial) (rests []int) {
 
 // lastKnownStep returns the last step up to which t's run repeats a cell that the reader has seen. It returns 0 if
 // the reader has seen t itself, so that a replay pauses at every key event again.
-func (l shownChapter) lastKnownStep(t *walkthrough.Trial) (known int) {
-	if t.IsKnown || l.isListed(t.Key) {
+func (ch shownChapter) lastKnownStep(t *walkthrough.Trial) (known int) {
+	if t.IsKnown || ch.isListed(t.Key) {
 		return 0
 	}
-	for _, other := range l.Experiment.Trials {
-		if other.IsKnown || l.isListed(other.Key) {
+	for _, other := range ch.Experiment.Trials {
+		if other.IsKnown || ch.isListed(other.Key) {
 			known = max(known, lastSharedStep(t, &other))
 		}
 	}

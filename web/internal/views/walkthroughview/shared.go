@@ -27,20 +27,20 @@ import (
 const maxPlaybackSteps = 100
 
 // isReaderNote reports whether the chapter is one of a reader's notes, which the link carries.
-func (l shownChapter) isReaderNote() bool { return l.at.Text != "" }
+func (ch shownChapter) isReaderNote() bool { return ch.at.Text != "" }
 
 // isNoted reports whether a reader's note points at a place of a node.
-func (l shownChapter) isNoted(n scene.Node, p scene.Place) bool {
-	return slices.ContainsFunc(l.notedPlaces, func(noted notes.Place) bool { return noted.Node == n.Key && noted.Key == p.ID() })
+func (ch shownChapter) isNoted(n scene.Node, p scene.Place) bool {
+	return slices.ContainsFunc(ch.notedPlaces, func(noted notes.Place) bool { return noted.Node == n.Key && noted.Key == p.ID() })
 }
 
 // notePlayback returns the steps that play before a reader's note: from the previous note, or from
 // where the runs of the two diverge.
-func (l shownChapter) notePlayback() playback {
-	to := l.Shown.At
-	w := playback{from: max(0, to.Step-maxPlaybackSteps), to: to.Step, isOptional: l.index == 0}
-	if l.index > 0 {
-		before := l.whole.Chapters[l.index-1].Shown.At
+func (ch shownChapter) notePlayback() playback {
+	to := ch.Shown.At
+	w := playback{from: max(0, to.Step-maxPlaybackSteps), to: to.Step, isOptional: ch.index == 0}
+	if ch.index > 0 {
+		before := ch.whole.Chapters[ch.index-1].Shown.At
 		w.from = max(w.from, notes.SharedSteps(before, to))
 		w.showsStart = before.Setup != to.Setup || before.Step != w.from
 	}
@@ -109,9 +109,9 @@ func (p notePage) diagramLegend() templ.Component {
 
 // returnAddress returns the chapter to which a step page leads back. It is empty for a reader's
 // note: links have no room for notes, so static/js/teach/walks.js remembers that address. A lecture's own chapter leads to no step.
-func (l shownChapter) returnAddress() address.Chapter {
-	if l.isReaderNote() || l.whole.IsLecture {
+func (ch shownChapter) returnAddress() address.Chapter {
+	if ch.isReaderNote() || ch.whole.IsLecture {
 		return address.Chapter{}
 	}
-	return l.at.Plain()
+	return ch.at.Plain()
 }

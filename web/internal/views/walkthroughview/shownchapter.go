@@ -89,8 +89,8 @@ func resolve(at address.Chapter, whole *walkthrough.Walkthrough) (to address.Cha
 }
 
 // digest returns the digest of the state shown.
-func (l shownChapter) digest() string {
-	return l.shownPart().Trace().View(l.shownState().Step).Digest()
+func (ch shownChapter) digest() string {
+	return ch.shownPart().Trace().View(ch.shownState().Step).Digest()
 }
 
 // answersOtherQuestion reports whether an address that leads to c answers a question that c does not ask. There are
@@ -110,63 +110,67 @@ func answersOtherQuestion(at address.Chapter, c walkthrough.Chapter) bool {
 
 // hasValidAddress reports whether the chapter has the answer, the guess and the step that its
 // address names.
-func (l shownChapter) hasValidAddress() bool {
+func (ch shownChapter) hasValidAddress() bool {
 	isOffered := func(key string) bool {
-		return l.Ask != nil && slices.ContainsFunc(l.Ask.Choices, func(c walkthrough.Choice) bool { return c.Key == key })
+		return ch.Ask != nil && slices.ContainsFunc(ch.Ask.Choices, func(c walkthrough.Choice) bool { return c.Key == key })
 	}
-	at := l.at
-	switch w := l.playbackRange(); {
+	at := ch.at
+	switch w := ch.playbackRange(); {
 	case at.HasStep && (at.Step < w.from || at.Step >= w.to):
 		return false
-	case l.revealsVote():
+	case ch.revealsVote():
 		return true
-	case l.Experiment != nil:
-		if at.Answer != "" && l.shownTrial() == nil {
+	case ch.Experiment != nil:
+		if at.Answer != "" && ch.shownTrial() == nil {
 			return false
 		}
-		return at.Guess == "" || (l.votedTrial() != nil && !at.HasStep)
+		return at.Guess == "" || (ch.votedTrial() != nil && !at.HasStep)
 	case at.Guess == ownOrderGuess:
-		return l.asksOnlyOrder() && l.showsOrderResult()
+		return ch.asksOnlyOrder() && ch.showsOrderResult()
 	case at.Guess != "":
-		if l.Move == nil {
+		if ch.Move == nil {
 			return false
 		}
 		hasOnlyGuessed := at.Answer == "" && !at.HasStep
-		return (hasOnlyGuessed || l.chosenDetour() != nil) && isOffered(at.Guess)
-	case l.chosenDetour() != nil:
+		return (hasOnlyGuessed || ch.chosenDetour() != nil) && isOffered(at.Guess)
+	case ch.chosenDetour() != nil:
 		return true
 	case at.Answer == address.Revealed:
-		return l.Waits()
+		return ch.Waits()
 	default:
 		return at.Answer == "" || isOffered(at.Answer)
 	}
 }
 
 // revealsVote reports whether the page shows the run of the experiment's cell on which a class has just voted.
-func (l shownChapter) revealsVote() bool { return l.shownTrial() != nil && l.at.Guess == l.at.Answer }
+func (ch shownChapter) revealsVote() bool {
+	return ch.shownTrial() != nil && ch.at.Guess == ch.at.Answer
+}
 
 // isTurnDone reports whether the reader has answered the chapter's question and made its move.
-func (l shownChapter) isTurnDone() bool {
-	return l.Waits() && l.at.Answer != "" && l.chosenDetour() == nil
+func (ch shownChapter) isTurnDone() bool {
+	return ch.Waits() && ch.at.Answer != "" && ch.chosenDetour() == nil
 }
 
 // isTurnPending reports whether the reader's turn is still to come.
-func (l shownChapter) isTurnPending() bool { return l.Waits() && l.at.Answer == "" }
+func (ch shownChapter) isTurnPending() bool { return ch.Waits() && ch.at.Answer == "" }
 
 // isPlayingChoice reports whether the steps that the reader has chosen are still playing. The page
 // tells their result afterwards.
-func (l shownChapter) isPlayingChoice() bool { return l.Waits() && l.at.Answer != "" && l.at.HasStep }
+func (ch shownChapter) isPlayingChoice() bool {
+	return ch.Waits() && ch.at.Answer != "" && ch.at.HasStep
+}
 
 // narrationHTML returns the text above the diagram, as HTML.
-func (l shownChapter) narrationHTML() string {
-	if l.isBetweenResults() {
+func (ch shownChapter) narrationHTML() string {
+	if ch.isBetweenResults() {
 		return ""
 	}
-	if l.isPlayingChoice() || l.votedTrial() != nil {
-		return l.renderNarration(l.Before.Text, l.Before)
+	if ch.isPlayingChoice() || ch.votedTrial() != nil {
+		return ch.renderNarration(ch.Before.Text, ch.Before)
 	}
-	narration := l.renderNarration(l.shownPart().Text, l.shownPart())
-	if l.Summary && l.showsVersus() {
+	narration := ch.renderNarration(ch.shownPart().Text, ch.shownPart())
+	if ch.Summary && ch.showsVersus() {
 		return summaryLabels.Replace(narration)
 	}
 	return narration
@@ -182,20 +186,20 @@ var summaryLabels = strings.NewReplacer(
 
 // premiseHTML returns the text from before the reader's turn, once the page shows a different text for the result.
 // Until then it returns "".
-func (l shownChapter) premiseHTML() string {
-	showsResult := !l.isPlayingChoice() && l.shownPart().Text != l.First().Text
-	if !showsResult && !l.isBetweenResults() {
+func (ch shownChapter) premiseHTML() string {
+	showsResult := !ch.isPlayingChoice() && ch.shownPart().Text != ch.First().Text
+	if !showsResult && !ch.isBetweenResults() {
 		return ""
 	}
-	return l.renderNarration(l.First().Text, l.First())
+	return ch.renderNarration(ch.First().Text, ch.First())
 }
 
 // answeredQuestionHTML returns the chapter's question once the reader has answered it, or else "".
-func (l shownChapter) answeredQuestionHTML() string {
+func (ch shownChapter) answeredQuestionHTML() string {
 	switch {
-	case l.isTurnDone() && l.Ask != nil:
-		return l.renderInline(l.Ask.Text, l.Before)
-	case l.showsOrderResult():
+	case ch.isTurnDone() && ch.Ask != nil:
+		return ch.renderInline(ch.Ask.Text, ch.Before)
+	case ch.showsOrderResult():
 		return "Which order fails?"
 	}
 	return ""
@@ -203,68 +207,68 @@ func (l shownChapter) answeredQuestionHTML() string {
 
 // waitsForReader reports whether the reader can answer or move now: the turn is pending, and no
 // steps are playing.
-func (l shownChapter) waitsForReader() bool { return l.isTurnPending() && !l.at.HasStep }
+func (ch shownChapter) waitsForReader() bool { return ch.isTurnPending() && !ch.at.HasStep }
 
 // shownPart returns the part of the chapter that the page shows.
-func (l shownChapter) shownPart() walkthrough.Part {
-	switch d := l.chosenDetour(); {
-	case l.shownTrial() != nil:
-		return l.shownTrial().Part
-	case l.votedTrial() != nil:
-		part := l.votedTrial().Part
-		part.Text = l.Before.Text
-		part.At = part.At.At(l.votedTrial().From).Dropped()
+func (ch shownChapter) shownPart() walkthrough.Part {
+	switch d := ch.chosenDetour(); {
+	case ch.shownTrial() != nil:
+		return ch.shownTrial().Part
+	case ch.votedTrial() != nil:
+		part := ch.votedTrial().Part
+		part.Text = ch.Before.Text
+		part.At = part.At.At(ch.votedTrial().From).Dropped()
 		return part
 	case d != nil && d.Text == "":
 		part := d.Part
-		part.Text = l.Before.Text
+		part.Text = ch.Before.Text
 		return part
 	case d != nil:
 		return d.Part
-	case l.isTurnDone():
-		return l.Shown
+	case ch.isTurnDone():
+		return ch.Shown
 	}
-	return l.First()
+	return ch.First()
 }
 
 // chapterNumber returns the number of the chapter, and how many there are. Chapters for maintainers
 // are counted separately.
-func (l shownChapter) chapterNumber() (n, of int) {
-	if l.lecture != nil {
-		return l.position + 1, len(l.lecture.Stops)
+func (ch shownChapter) chapterNumber() (n, of int) {
+	if ch.lecture != nil {
+		return ch.position + 1, len(ch.lecture.Stops)
 	}
-	main := l.whole.Main()
-	if l.Maintainers {
-		return l.index + 1 - main, len(l.whole.Chapters) - main
+	main := ch.whole.Main()
+	if ch.Maintainers {
+		return ch.index + 1 - main, len(ch.whole.Chapters) - main
 	}
-	return l.index + 1, main
+	return ch.index + 1, main
 }
 
 // chapterNumberLabel returns a label such as "Chapter 7 of 9".
-func (l shownChapter) chapterNumberLabel() string {
-	n, of := l.chapterNumber()
-	if l.Maintainers {
+func (ch shownChapter) chapterNumberLabel() string {
+	n, of := ch.chapterNumber()
+	if ch.Maintainers {
 		return fmt.Sprintf("For maintainers, %d of %d", n, of)
 	}
 	return fmt.Sprintf("Chapter %d of %d", n, of)
 }
 
-func (l shownChapter) addressURL(at address.Chapter) string { return l.Places.Path(at.String()) }
+func (ch shownChapter) addressURL(at address.Chapter) string { return ch.Places.Path(at.String()) }
 
 // chapterAddress returns the address of another chapter of the same walkthrough.
-func (l shownChapter) chapterAddress(c walkthrough.Chapter) address.Chapter {
-	return address.Chapter{Scenario: l.at.Scenario, Name: c.Name, Lecture: l.at.Lecture, Text: l.at.Text}
+func (ch shownChapter) chapterAddress(c walkthrough.Chapter) address.Chapter {
+	return address.Chapter{Scenario: ch.at.Scenario, Name: c.Name, Lecture: ch.at.Lecture, Text: ch.at.Text}
 }
 
-func (l shownChapter) chapterURL(c walkthrough.Chapter) string {
-	return l.addressURL(l.chapterAddress(c))
+func (ch shownChapter) chapterURL(c walkthrough.Chapter) string {
+	return ch.addressURL(ch.chapterAddress(c))
 }
 
 // addressAfterChoice returns the address after the reader has chosen the answer with this key. If a
 // move follows, the choice is only a guess until then.
-func (l shownChapter) addressAfterChoice(key string) address.Chapter {
-	at := l.at.Plain()
-	if l.Move != nil {
+func (ch shownChapter) addressAfterChoice(key string) address.Chapter {
+	at := ch.at.Plain()
+	if ch.Move != nil {
 		at.Guess = key
 	} else {
 		at.Answer = key
@@ -274,59 +278,59 @@ func (l shownChapter) addressAfterChoice(key string) address.Chapter {
 
 // previousSlide returns where Page Up leads in the mode "Present": from an answer back to its question, and from a
 // question to the previous chapter's answer. ok is false if Page Up does the same as Back.
-func (l shownChapter) previousSlide() (at address.Chapter, ok bool) {
-	if l.at.Answer != "" {
-		return l.withProgress().Plain(), true
+func (ch shownChapter) previousSlide() (at address.Chapter, ok bool) {
+	if ch.at.Answer != "" {
+		return ch.withProgress().Plain(), true
 	}
-	at, ok = l.previousChapter()
+	at, ok = ch.previousChapter()
 	at.Answer = address.Revealed
-	if l.index == 0 { // a lecture's previous chapter is in another walkthrough, and drops the answer if it asks nothing
+	if ch.index == 0 { // a lecture's previous chapter is in another walkthrough, and drops the answer if it asks nothing
 		return at, ok
 	}
-	return at, l.whole.Chapters[l.index-1].Waits()
+	return at, ch.whole.Chapters[ch.index-1].Waits()
 }
 
 // nextButtonTarget returns where the main button leads, and its label. It never skips the result of
 // the reader's turn. ok is false after the last chapter.
-func (l shownChapter) nextButtonTarget() (at address.Chapter, label string, ok bool) {
+func (ch shownChapter) nextButtonTarget() (at address.Chapter, label string, ok bool) {
 	switch {
-	case l.Waits() && l.at.HasStep:
-		return l.addressAfterPlayback(), "Next", true
-	case l.votedTrial() != nil:
-		return l.trialAddress(l.votedTrial()), "Try it", true
-	case l.nextPoint() != nil && !l.isUntouched():
-		return l.trialAddress(l.nextPoint()), "Try another", true
-	case l.nextPoint() != nil:
-		return l.trialAddress(l.nextPoint()), "Show me", true
-	case l.showsHarmlessOrder():
-		return l.addressAfterMove(), "Try the other", true
-	case l.isTurnPending() && l.Experiment == nil, l.chosenDetour() != nil:
-		return l.addressAfterMove(), "Show me", true
+	case ch.Waits() && ch.at.HasStep:
+		return ch.addressAfterPlayback(), "Next", true
+	case ch.votedTrial() != nil:
+		return ch.trialAddress(ch.votedTrial()), "Try it", true
+	case ch.nextPoint() != nil && !ch.isUntouched():
+		return ch.trialAddress(ch.nextPoint()), "Try another", true
+	case ch.nextPoint() != nil:
+		return ch.trialAddress(ch.nextPoint()), "Show me", true
+	case ch.showsHarmlessOrder():
+		return ch.addressAfterMove(), "Try the other", true
+	case ch.isTurnPending() && ch.Experiment == nil, ch.chosenDetour() != nil:
+		return ch.addressAfterMove(), "Show me", true
 	}
-	at, ok = l.nextChapter()
+	at, ok = ch.nextChapter()
 	return at, "Next", ok
 }
 
 // isFinalChapter reports whether the chapter is the summary, after which most readers stop, or the
 // very last one.
-func (l shownChapter) isFinalChapter() bool {
-	return l.Summary || l.index == len(l.whole.Chapters)-1
+func (ch shownChapter) isFinalChapter() bool {
+	return ch.Summary || ch.index == len(ch.whole.Chapters)-1
 }
 
 // glossaryText returns all texts of the chapter that may mark a word of the glossary.
-func (l shownChapter) glossaryText() string {
-	text := l.Before.Text + l.Shown.Text
-	if l.Move != nil {
-		text += l.Move.Text
+func (ch shownChapter) glossaryText() string {
+	text := ch.Before.Text + ch.Shown.Text
+	if ch.Move != nil {
+		text += ch.Move.Text
 	}
-	if l.Experiment != nil {
-		for _, t := range l.Experiment.Trials {
+	if ch.Experiment != nil {
+		for _, t := range ch.Experiment.Trials {
 			text += t.Text
 		}
 	}
-	if l.Ask != nil {
-		text += l.Ask.Text
-		for _, o := range l.Ask.Choices {
+	if ch.Ask != nil {
+		text += ch.Ask.Text
+		for _, o := range ch.Ask.Choices {
 			text += o.Text + o.Why
 		}
 	}
@@ -334,24 +338,24 @@ func (l shownChapter) glossaryText() string {
 }
 
 // menuLinks returns the links of the menu.
-func (l shownChapter) menuLinks() []page.NavLink {
-	href, _ := l.handoutURLs()
+func (ch shownChapter) menuLinks() []page.NavLink {
+	href, _ := ch.handoutURLs()
 	if href == "" {
-		return []page.NavLink{l.courseLink()}
+		return []page.NavLink{ch.courseLink()}
 	}
-	return []page.NavLink{l.courseLink(), {Label: "Worksheet to print", Href: href}}
+	return []page.NavLink{ch.courseLink(), {Label: "Worksheet to print", Href: href}}
 }
 
 // hasOpenQuestion reports whether the chapter asks something that the page has not answered yet.
-func (l shownChapter) hasOpenQuestion() bool {
-	if l.Asks() && (l.isTurnPending() || l.isPlayingChoice()) {
+func (ch shownChapter) hasOpenQuestion() bool {
+	if ch.Asks() && (ch.isTurnPending() || ch.isPlayingChoice()) {
 		return true
 	}
-	return l.Ask != nil && !l.isTurnDone()
+	return ch.Ask != nil && !ch.isTurnDone()
 }
 
 // isNextButtonPrimary reports whether the main button is highlighted. It is not while the reader should answer or
 // move instead.
-func (l shownChapter) isNextButtonPrimary() bool {
-	return !l.waitsForReader() || l.votedTrial() != nil || !l.isUntouched()
+func (ch shownChapter) isNextButtonPrimary() bool {
+	return !ch.waitsForReader() || ch.votedTrial() != nil || !ch.isUntouched()
 }

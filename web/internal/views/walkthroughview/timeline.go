@@ -13,22 +13,22 @@ import (
 // timelines returns the timeline of the chapter's run so far, or the timelines of both orders once the reader has
 // seen one of them. The opening failure and the good run have no timeline, since it would name what later chapters
 // explain. A chapter with two diagrams has no room for a timeline.
-func (l shownChapter) timelines() []timeline.Drawing {
-	if l.Overview || l.isOpeningFailure() || l.isGoodRun() || l.showsVersus() {
+func (ch shownChapter) timelines() []timeline.Drawing {
+	if ch.Overview || ch.isOpeningFailure() || ch.isGoodRun() || ch.showsVersus() {
 		return nil
 	}
-	if l.Move.Rival() != nil && !l.hasOpenQuestion() {
-		return l.orderTimelines()
+	if ch.Move.Rival() != nil && !ch.hasOpenQuestion() {
+		return ch.orderTimelines()
 	}
-	d, ok := l.timelineOf(l.shownPart())
+	d, ok := ch.timelineOf(ch.shownPart())
 	if !ok || d.Last == 0 {
 		return nil
 	}
-	if l.Move.Rival() == nil && !hasEventBy(d, l.First().At.Step) {
+	if ch.Move.Rival() == nil && !hasEventBy(d, ch.First().At.Step) {
 		return nil // still none after the reader's move, or the page would shift
 	}
-	d.Step = l.shownState().Step
-	d.Conceals = l.hasOpenQuestion()
+	d.Step = ch.shownState().Step
+	d.Conceals = ch.hasOpenQuestion()
 	return []timeline.Drawing{d}
 }
 
@@ -39,8 +39,8 @@ func hasEventBy(d timeline.Drawing, step int) bool {
 
 // timelineOf draws the run of a part up to its step. ok is false if the run has no extended run, or the
 // chapter looks at one node alone.
-func (l shownChapter) timelineOf(p walkthrough.Part) (d timeline.Drawing, ok bool) {
-	f := analysis.Analyze(l.Replays.Known(), p.At).Extended
+func (ch shownChapter) timelineOf(p walkthrough.Part) (d timeline.Drawing, ok bool) {
+	f := analysis.Analyze(ch.Replays.Known(), p.At).Extended
 	if f == nil {
 		return d, false
 	}
@@ -55,16 +55,16 @@ func (l shownChapter) timelineOf(p walkthrough.Part) (d timeline.Drawing, ok boo
 	if drawn == 1 && p.IsArranged() {
 		return d, false
 	}
-	if l.whole.IsExplicit && !l.hasNamedWindow() {
+	if ch.whole.IsExplicit && !ch.hasNamedWindow() {
 		run = run.WithoutWindow()
 	}
 	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: p.At.Step}, true
 }
 
 // hasNamedWindow reports whether the walkthrough has spoken of the race window by now.
-func (l shownChapter) hasNamedWindow() bool {
-	texts := []string{l.Before.Text, l.shownPart().Text}
-	for _, c := range l.whole.Chapters[:l.index] {
+func (ch shownChapter) hasNamedWindow() bool {
+	texts := []string{ch.Before.Text, ch.shownPart().Text}
+	for _, c := range ch.whole.Chapters[:ch.index] {
 		texts = append(texts, c.Before.Text, c.Shown.Text)
 	}
 	return strings.Contains(spacedWords(strings.Join(texts, " ")), " race window ")
@@ -72,15 +72,15 @@ func (l shownChapter) hasNamedWindow() bool {
 
 // orderTimelines draws the two orders in the sequence of their buttons. They keep only the lanes that
 // have a key event after the reader's choice.
-func (l shownChapter) orderTimelines() []timeline.Drawing {
-	rival := l.Move.Rival()
-	failing, ok := l.timelineOf(l.Shown)
-	other, hasOther := l.timelineOf(rival.Part)
+func (ch shownChapter) orderTimelines() []timeline.Drawing {
+	rival := ch.Move.Rival()
+	failing, ok := ch.timelineOf(ch.Shown)
+	other, hasOther := ch.timelineOf(rival.Part)
 	if !ok || !hasOther {
 		return nil
 	}
-	failing.Tools = orderTitle(stripTags(l.renderInline(l.Move.Text, l.Before)), true, !l.showsHarmlessOrder())
-	other.Tools = orderTitle(stripTags(l.renderInline(rival.Label, l.Before)), false, l.showsHarmlessOrder())
+	failing.Tools = orderTitle(stripTags(ch.renderInline(ch.Move.Text, ch.Before)), true, !ch.showsHarmlessOrder())
+	other.Tools = orderTitle(stripTags(ch.renderInline(rival.Label, ch.Before)), false, ch.showsHarmlessOrder())
 	both := []timeline.Drawing{failing, other}
 	var lanes []string
 	for _, d := range both {

@@ -12,30 +12,32 @@ import (
 )
 
 // showsVersus reports whether the page draws two runs, one above the other.
-func (l shownChapter) showsVersus() bool { return l.Versus != nil && (!l.Waits() || l.isTurnDone()) }
+func (ch shownChapter) showsVersus() bool {
+	return ch.Versus != nil && (!ch.Waits() || ch.isTurnDone())
+}
 
 // newOtherDiagram draws the lower run. During playback it is at the same step as the upper one.
-func (l shownChapter) newOtherDiagram() *diagram.Diagram {
-	at := l.Versus.Other.At
+func (ch shownChapter) newOtherDiagram() *diagram.Diagram {
+	at := ch.Versus.Other.At
 	since := at.Step
-	if l.at.HasStep && l.at.Step <= at.Step {
-		at = at.At(l.at.Step)
-		since = max(l.playbackRange().from, l.at.Step-1)
+	if ch.at.HasStep && ch.at.Step <= at.Step {
+		at = at.At(ch.at.Step)
+		since = max(ch.playbackRange().from, ch.at.Step-1)
 	}
-	st := diagram.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, since)
-	diagram.NewAnnotator(analysis.Analyze(l.Replays.Known(), at)).Annotate(st, at.Step)
-	return st.Cut(l.onlyComparedPlaces)
+	st := diagram.New(at.Scenario, analysis.ReplayWith(ch.Replays.Replay, at).Trace, at.Step, since)
+	diagram.NewAnnotator(analysis.Analyze(ch.Replays.Known(), at)).Annotate(st, at.Step)
+	return st.Cut(ch.onlyComparedPlaces)
 }
 
 // onlyComparedPlaces returns the scene with the nodes and places whose cells the chapter shows in the end.
-func (l shownChapter) onlyComparedPlaces(drawing scene.Scene) scene.Scene {
-	told, _ := l.Shown.Told()
+func (ch shownChapter) onlyComparedPlaces(drawing scene.Scene) scene.Scene {
+	told, _ := ch.Shown.Told()
 	isTold := func(key string) bool { return slices.Contains(told, key) }
 	nodes := map[string]bool{}
 	pic := picture{places: map[string]bool{}}
-	for _, n := range slices.Concat(finalScene(l.Shown).Nodes, finalScene(l.Versus.Other).Nodes) {
+	for _, n := range slices.Concat(finalScene(ch.Shown).Nodes, finalScene(ch.Versus.Other).Nodes) {
 		for _, p := range n.Places {
-			if isDrawn(l.Shown, n, p) && slices.ContainsFunc(p.AllCells(), isTold) {
+			if isDrawn(ch.Shown, n, p) && slices.ContainsFunc(p.AllCells(), isTold) {
 				nodes[n.Key] = true
 				pic.places[p.ID()] = true
 			}
@@ -47,12 +49,12 @@ func (l shownChapter) onlyComparedPlaces(drawing scene.Scene) scene.Scene {
 
 // versusOptions returns the options for one of the two diagrams. Its label names the version, so it has no switches.
 // upper is the diagram of the chapter's own run.
-func (l shownChapter) versusOptions(st, upper *diagram.Diagram, id, label string) diagram.Options {
-	o := l.diagramOptions(st, id)
+func (ch shownChapter) versusOptions(st, upper *diagram.Diagram, id, label string) diagram.Options {
+	o := ch.diagramOptions(st, id)
 	o.Label = label
 	o.Head = nil
 	o.Foot = nil
-	if st != upper && l.showsCure() {
+	if st != upper && ch.showsCure() {
 		o.Failed = upper.Scene
 	}
 	return o
@@ -60,17 +62,17 @@ func (l shownChapter) versusOptions(st, upper *diagram.Diagram, id, label string
 
 // showsCure reports whether the lower run may have the green cell. That is so at the end of a summary whose upper run
 // fails unpatched, and whose lower run has the patch on some node and does not fail.
-func (l shownChapter) showsCure() bool {
-	if !l.Summary || l.at.HasStep {
+func (ch shownChapter) showsCure() bool {
+	if !ch.Summary || ch.at.HasStep {
 		return false
 	}
-	upper := l.Shown.At
-	lower := l.Versus.Other.At
+	upper := ch.Shown.At
+	lower := ch.Versus.Other.At
 	unpatched, ok := compare.WithRole(upper.Setup, engine.SetupUnpatched)
 	if !ok || upper.Setup != unpatched || !hasPatchedNode(lower.Setup) {
 		return false
 	}
-	return l.failsWhenLeftAlone(upper) && !l.failsWhenLeftAlone(lower)
+	return ch.failsWhenLeftAlone(upper) && !ch.failsWhenLeftAlone(lower)
 }
 
 // hasPatchedNode reports whether some component of a setup runs the report's patch.
@@ -84,6 +86,6 @@ func hasPatchedNode(setup engine.Setup) bool {
 }
 
 // failsWhenLeftAlone reports whether a run fails in its own steps or in its tail.
-func (l shownChapter) failsWhenLeftAlone(at address.Address) bool {
-	return analysis.Analyze(l.Replays.Known(), at).Extended.Marks.Failure >= 0
+func (ch shownChapter) failsWhenLeftAlone(at address.Address) bool {
+	return analysis.Analyze(ch.Replays.Known(), at).Extended.Marks.Failure >= 0
 }

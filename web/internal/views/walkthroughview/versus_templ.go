@@ -17,7 +17,7 @@ import (
 
 // versusDiagrams renders the chapter's own diagram above that of the other run, each under its label.
 // A div would be morphed into the next chapter's diagram, and Chromium would keep its stale container queries.
-func (l shownChapter) versusDiagrams(own *diagram.Diagram, id string) templ.Component {
+func (ch shownChapter) versusDiagrams(own *diagram.Diagram, id string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -38,15 +38,15 @@ func (l shownChapter) versusDiagrams(own *diagram.Diagram, id string) templ.Comp
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		for i, st := range []*diagram.Diagram{own, l.newOtherDiagram()} {
+		for i, st := range []*diagram.Diagram{own, ch.newOtherDiagram()} {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<p class=\"run-label\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var2 string
-			templ_7745c5c3_Var2, templ_7745c5c3_Err = templ.JoinStringErrs(l.Versus.Labels[i])
+			templ_7745c5c3_Var2, templ_7745c5c3_Err = templ.JoinStringErrs(ch.Versus.Labels[i])
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/walkthroughview/versus.templ`, Line: 14, Col: 44}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/walkthroughview/versus.templ`, Line: 14, Col: 45}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var2))
 			if templ_7745c5c3_Err != nil {
@@ -56,7 +56,7 @@ func (l shownChapter) versusDiagrams(own *diagram.Diagram, id string) templ.Comp
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = st.Render(l.versusOptions(st, own, fmt.Sprintf("%srun%d-", id, i), l.Versus.Labels[i])).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = st.Render(ch.versusOptions(st, own, fmt.Sprintf("%srun%d-", id, i), ch.Versus.Labels[i])).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -31,10 +31,10 @@ func bannerVerdict(b commentary.Banner) Line {
 }
 
 // linkAttributes returns the attributes of the link to the step that the verdict names.
-func (v Line) linkAttributes() templ.Attributes {
-	a := controls.StepLinkAttributes(v.Step)
-	if v.Shortcut != "" {
-		a["aria-keyshortcuts"] = v.Shortcut
+func (l Line) linkAttributes() templ.Attributes {
+	a := controls.StepLinkAttributes(l.Step)
+	if l.Shortcut != "" {
+		a["aria-keyshortcuts"] = l.Shortcut
 	}
 	return a
 }

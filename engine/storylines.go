@@ -47,6 +47,8 @@ type Turned struct {
 	Property string
 	says     string // the text that follows Property, with its separator
 	Optional bool
+	// IsProblem is set if a required property is violated, or a landmark such as a dead end is reached.
+	IsProblem bool
 }
 
 func (t Turned) String() string { return t.sign + " " + t.Property + t.says }
@@ -69,11 +71,13 @@ func (t Trace) Turned(n int) []Turned {
 			r.sign = "✕"
 			r.says = ": " + v.Reason
 			r.Optional = v.Optional
+			r.IsProblem = !v.Optional
 			if v.Optional {
 				r.sign = "○"
 			}
 		case v.Outcome == Reached && v.Optional: // a mere landmark, such as the dead end of a graph
 			r.sign = "·"
+			r.IsProblem = true
 			r.says = " reached"
 		case v.Outcome == Reached:
 			r.says = " reached"

@@ -3,7 +3,6 @@ package export
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -40,7 +39,7 @@ func formatMermaid(r *replayedRun) string {
 				line("  %s", r.mermaidPassage(p, ids))
 			}
 		}
-		if all := keepProblemRemarks(stepRemarks(r.Trace, n)); len(all) > 0 {
+		if all := problemRemarks(r.Trace, n); len(all) > 0 {
 			line("  rect rgb(255, 225, 225)")
 			for _, w := range all {
 				line("    Note over %s,%s: wrap: %s", ids[lanes[0]], ids[lanes[len(lanes)-1]], escapeMermaid(w))
@@ -81,12 +80,6 @@ func (r *replayedRun) mermaidPassage(p engine.Passage, ids map[string]string) st
 	default:
 		return fmt.Sprintf("%s--x%s: %s (%s)", from, to, label, p.Fate())
 	}
-}
-
-// keepProblemRemarks keeps only the remarks about problems. It deletes the remarks on properties that hold again,
-// were reached or are optional.
-func keepProblemRemarks(all []string) []string {
-	return slices.DeleteFunc(all, func(r string) bool { return strings.HasPrefix(r, "✓") || strings.HasPrefix(r, "○") })
 }
 
 var nonNameCharacters = regexp.MustCompile(`[^A-Za-z0-9]+`)

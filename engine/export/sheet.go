@@ -2,6 +2,7 @@ package export
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -201,12 +202,19 @@ const didNotHappen = "did not happen: "
 
 // stepRemarks returns a line on why the event of step n ≥ 1 did not happen, if so, and one for
 // each property whose result it changed.
-func stepRemarks(t engine.Trace, n int) []string {
+func stepRemarks(t engine.Trace, n int) []string { return remarksOn(t, n, t.Turned(n)) }
+
+// problemRemarks is like stepRemarks, without the properties that hold again, are reached or are not required.
+func problemRemarks(t engine.Trace, n int) []string {
+	return remarksOn(t, n, slices.DeleteFunc(t.Turned(n), func(r engine.Turned) bool { return !r.IsProblem }))
+}
+
+func remarksOn(t engine.Trace, n int, turned []engine.Turned) []string {
 	var all []string
 	if reason := t.Steps[n].Reason; reason != "" {
 		all = append(all, didNotHappen+reason)
 	}
-	for _, r := range t.Turned(n) {
+	for _, r := range turned {
 		if r.Optional {
 			r.Property += ", which this setup does not require"
 		}

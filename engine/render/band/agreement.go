@@ -44,3 +44,6 @@ func (b *Band) moodAt(step int) mood {
 	}
 	return moodUnknown
 }
+
+// ComparesAt reports whether any replicas are compared at a step.
+func (b *Band) ComparesAt(step int) bool { return b.relation(step) != replicas.Uncompared }

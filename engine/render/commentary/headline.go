@@ -18,9 +18,6 @@ import (
 const (
 	convergedText = "The replicas have converged"
 	inOtherRuns   = "In other runs"
-	// noViolationText is what [band.Band.Agreement] says if nothing is compared. A model's page omits it, because its
-	// boxes say more.
-	noViolationText = "No property is violated at this step."
 )
 
 // maxLargeHeadline is the number of bytes that fit one line on a laptop's screen in the larger font.
@@ -284,7 +281,9 @@ func (com Commentary) describeState(outlook string) Headline {
 	band := com.band()
 	var differ bool
 	h.Line, differ = band.Agreement(step, outlook)
-	h.Line = strings.TrimSpace(strings.TrimPrefix(h.Line, noViolationText))
+	if !band.ComparesAt(step) { // the boxes say more than that no property is violated
+		h.Line = outlook
+	}
 	switch {
 	case h.Line == "": // show no sign without a text
 		h.Tone = ""

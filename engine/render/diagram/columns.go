@@ -3,6 +3,7 @@ package diagram
 import (
 	"slices"
 
+	"interleave/engine/internal/replicas"
 	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 	"interleave/engine/scene/nested"
@@ -12,6 +13,7 @@ import (
 type Column struct {
 	Key, Title string
 	Sign       string       // how the replicas compare here, such as "om2 lags"; empty: they are not compared
+	SignKind   SignKind     // chooses the colour of Sign
 	Heads      []string     // the names of its slots, if they have any
 	Width      textwidth.Em // the least width that the column needs
 	IsLog      bool         // neighbours with the same look and text form one stretch of a bar
@@ -30,6 +32,25 @@ type Column struct {
 	Involved [][]scene.Flag
 }
 
+// SignKind says what a sign means, for outputs that have no style sheet.
+type SignKind int8
+
+// The kinds of sign.
+const (
+	SignOfDifference SignKind = iota // such as lag, which may be harmless
+	SignOfNoConcern                  // the replicas agree, or a fault has damaged one
+	SignOfDivergence
+	SignOfConvergence
+)
+
+// signKinds has the kind for the class of a sign.
+var signKinds = map[string]SignKind{
+	relationClasses[replicas.Same]:     SignOfNoConcern,
+	damagedClass:                       SignOfNoConcern,
+	relationClasses[replicas.Diverged]: SignOfDivergence,
+	convergedClass:                     SignOfConvergence,
+}
+
 // Table returns the replicas that the diagram draws as rows, and their columns. It returns nothing if
 // all nodes are cards.
 func (d *Diagram) Table() (replicas []scene.Node, columns []Column) {
@@ -41,7 +62,7 @@ func (d *Diagram) Table() (replicas []scene.Node, columns []Column) {
 	}
 	for i, section := range t.sections {
 		for _, c := range section.columns {
-			out := Column{Key: c.ID(), Title: c.Title, Sign: c.sign.text, Width: c.width, IsLog: c.isLog, IsFirst: i == 0}
+			out := Column{Key: c.ID(), Title: c.Title, Sign: c.sign.text, SignKind: signKinds[c.sign.class], Width: c.width, IsLog: c.isLog, IsFirst: i == 0}
 			for _, h := range c.heads {
 				out.Heads = append(out.Heads, h.String())
 			}

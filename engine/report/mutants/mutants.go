@@ -27,6 +27,7 @@ type Notice struct {
 	Mutation engine.Mutation
 	By       By
 	What     string   // the setup and the property, or the story; may be empty
+	Failing  string   // the property that the mutation violates or makes unreachable; may be empty
 	Claims   []string // the claims that are no longer met, or whose control run now gives the same answer
 }
 
@@ -206,14 +207,16 @@ func (l *Lab) Try(ctx context.Context, mutation engine.Mutation) (Notice, error)
 			counts := fmt.Sprintf("%d states and %d transitions", after.States, after.Transitions)
 			differs = fmt.Sprintf("%s %s, not %d and %d", u.Words(), counts, before.States, before.Transitions)
 		}
-		by, what := compareResults(before, after)
+		by, what, failing := compareResults(before, after)
 		if panics.Load() {
 			by = ByPanic
 			what = ""
+			failing = ""
 		}
 		if by != ByNothing && (n.By == ByNothing || by != ByLength) {
 			n.By = by
 			n.What = strings.TrimSpace(u.Words() + " " + what)
+			n.Failing = failing
 		}
 		if n.By != ByNothing && n.By != ByLength {
 			return n, nil
@@ -355,9 +358,8 @@ func (l *Lab) baselineResult(ctx context.Context, i int) explore.Result {
 
 // compareResults returns the first verdict in which two searches differ, or else the first schedule whose length
 // differs. It ignores a property that the second search has not decided.
-func compareResults(before, after explore.Result) (By, string) {
-	by := ByNothing
-	what := ""
+func compareResults(before, after explore.Result) (by By, what, failing string) {
+	by = ByNothing
 	for _, a := range before.Answers {
 		b, ok := after.Answer(a.Name)
 		if !ok || b.Verdict == engine.Unknown {
@@ -368,13 +370,16 @@ func compareResults(before, after explore.Result) (By, string) {
 		}
 		switch {
 		case a.Verdict != b.Verdict:
-			return ByVerdict, fmt.Sprintf("%s %s", a.Name, b.Verdict)
+			if b.Verdict == engine.Broken || b.Verdict == engine.NotReached {
+				failing = a.Name
+			}
+			return ByVerdict, fmt.Sprintf("%s %s", a.Name, b.Verdict), failing
 		case by == ByNothing && a.Found() && len(a.Schedule) != len(b.Schedule):
 			by = ByLength
 			what = fmt.Sprintf("%s %d, not %d", a.Name, len(b.Schedule), len(a.Schedule))
 		}
 	}
-	return by, what
+	return by, what, ""
 }
 
 // allChoicesInWords returns a setup in words that another copy of its scenario

@@ -92,7 +92,7 @@ func (l *Lab) findWhatViolatesProperties(ctx context.Context, notices []Notice) 
 			continue
 		}
 		for _, name := range left {
-			if by[name] == "" && (strings.Contains(n.What, " "+name+" broken") || strings.Contains(n.What, " "+name+" not-reached")) {
+			if by[name] == "" && n.Failing == name {
 				by[name] = n.Mutation.String()
 			}
 		}

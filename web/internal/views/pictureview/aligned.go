@@ -31,7 +31,10 @@ func (p *pen) drawAligned(y int, s subject, nodes []scene.Node) (int, []nested.A
 func (p *pen) drawAlignedColumn(y int, s subject, column nested.AlignedColumn, nodes []scene.Node) int {
 	sign := s.diagram.AlignedSign(column)
 	used := p.drawLine(placesLeft, y, placesWidth/2, style{bold, 18, ink}, column.Path) + gap
-	signStyle := style{regular, smallest, signColour(sign)}
+	signStyle := style{regular, smallest, violet}
+	if column.Relation == nested.Same {
+		signStyle = style{regular, smallest, dim}
+	}
 	belowSign := p.drawParagraph(placesLeft+used, y+1, placesWidth-used, 2, signStyle, sign)
 	y = max(y+titleHeight, belowSign)
 	each := (placesWidth + gap/2) / max(1, len(column.Slots))

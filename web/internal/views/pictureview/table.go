@@ -14,17 +14,12 @@ import (
 // sectionWidth is the width of a section of columns, in em of the smallest type.
 const sectionWidth textwidth.Em = placesWidth / smallest
 
-// signColour returns the colour of a caption's sign.
-func signColour(sign string) color.RGBA {
-	switch {
-	case strings.HasPrefix(sign, "="), strings.HasSuffix(sign, "damaged"):
-		return dim
-	case strings.HasPrefix(sign, "✕"):
-		return red
-	case strings.HasPrefix(sign, "✓"):
-		return green
-	}
-	return violet
+// signColours has the colour of a caption's sign.
+var signColours = map[diagram.SignKind]color.RGBA{
+	diagram.SignOfDifference:  violet,
+	diagram.SignOfNoConcern:   dim,
+	diagram.SignOfDivergence:  red,
+	diagram.SignOfConvergence: green,
 }
 
 // chooseSections selects the columns to draw and splits them into sections, in their original order. Columns with the
@@ -45,7 +40,7 @@ func chooseSections(columns []diagram.Column, width textwidth.Em) (sections [][]
 	}
 	unlimited := 1000 * width
 	take(unlimited, func(c diagram.Column) bool { return slices.ContainsFunc(c.Places, isFlagged) })
-	take(width, func(c diagram.Column) bool { return signColour(c.Sign) == red })
+	take(width, func(c diagram.Column) bool { return c.SignKind == diagram.SignOfDivergence })
 	take(width, func(c diagram.Column) bool { return c.Changes != nil && c.Sign != "" && !c.IsLog })
 	take(width, func(c diagram.Column) bool { return c.IsFirst })
 	for _, c := range columns {
@@ -221,7 +216,7 @@ func (p *pen) drawCaptions(y int, edges []int, section []diagram.Column) int {
 
 // drawTitleAndSign draws the title of a column, with its sign beside it or else below it. It returns the y below them.
 func (p *pen) drawTitleAndSign(x, y, width int, c diagram.Column) int {
-	colour := signColour(c.Sign)
+	colour := signColours[c.SignKind]
 	if p.drawTitle(x, y, width, c.Title, c.Sign, colour) {
 		return y + titleHeight
 	}

@@ -22,7 +22,7 @@ func labelledNodes(c walkthrough.Chapter) map[string]bool {
 			drawing, _ := part.Trace().Scene(step)
 			for _, n := range drawing.Nodes {
 				hasStanding := n.Role != "" || n.Condition != scene.Running || n.Paused != ""
-				hasVersion := versionLabel(setup, n.Key) != "" || setupwords.MayUpgrade(setup, n.Key)
+				hasVersion := versionOf(setup, n.Key).label != "" || setupwords.MayUpgrade(setup, n.Key)
 				labelled[n.Key] = labelled[n.Key] || hasStanding || hasVersion
 			}
 		}

@@ -118,14 +118,14 @@ func TestVersionLabel(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := versionLabel(setup, "om2"); got != patchedLabel {
-		t.Errorf("the patch is called %q, want %q", got, patchedLabel)
+	if got := versionOf(setup, "om2"); !got.isPatch || got.label == "" {
+		t.Errorf("the patch is %+v, want the patch with a label", got)
 	}
-	if got := versionLabel(setup, "om1"); got == "" || got == patchedLabel {
-		t.Errorf("a rejected fix is called %q, want a label other than %q", got, patchedLabel)
+	if got := versionOf(setup, "om1"); got.isPatch || got.label == "" {
+		t.Errorf("a rejected fix is %+v, want another version with a label", got)
 	}
-	if got := versionLabel(s.Default(), "om1"); got != "" {
-		t.Errorf("the unpatched code is called %q, want no label", got)
+	if got := versionOf(s.Default(), "om1"); got != (nodeVersion{}) {
+		t.Errorf("the unpatched code is %+v, want the zero value", got)
 	}
 }
 

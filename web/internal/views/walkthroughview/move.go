@@ -16,17 +16,19 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// patchedLabel is the label of the patch, and the name of its setup.
-const patchedLabel = "patched"
+// A nodeVersion is the code that a component runs. The zero value is the unpatched code.
+type nodeVersion struct {
+	label   string
+	isPatch bool
+}
 
-// versionLabel names the code that a component runs. It is empty for the unpatched code.
-func versionLabel(setup engine.Setup, component string) string {
+func versionOf(setup engine.Setup, component string) nodeVersion {
 	s := setup.Scenario()
 	unpatched, ok := s.Unpatched()
 	if !ok {
 		unpatched = s.Default()
 	}
-	patched, isPatched := s.Named(patchedLabel)
+	patched, isPatched := s.Patched()
 	var titles []string
 	for _, sw := range s.Switches {
 		if sw.Component != component {
@@ -43,9 +45,9 @@ func versionLabel(setup engine.Setup, component string) string {
 		}
 	}
 	if isPatched && len(titles) > 0 {
-		return patchedLabel
+		return nodeVersion{label: "patched", isPatch: true}
 	}
-	return strings.Join(titles, ", ")
+	return nodeVersion{label: strings.Join(titles, ", ")}
 }
 
 // anyComponentRuns reports whether some component of a setup runs a version. A setup may lack
@@ -62,12 +64,15 @@ func (ch shownChapter) nodeHeaderControls(n scene.Node) templ.Component {
 	}
 	var all []templ.Component
 	setup := ch.shownPart().At.Setup
-	if label := versionLabel(setup, n.Key); setupwords.MayUpgrade(setup, n.Key) {
+	if version := versionOf(setup, n.Key); setupwords.MayUpgrade(setup, n.Key) {
 		at := ch.shownState()
 		running, _ := diagram.NodeVersion(setup, ch.Replays.Replay(setup, at.Schedule), at.Step, n.Key)
-		all = append(all, changingVersionTag(cmp.Or(running, label)))
-	} else if label != "" {
-		all = append(all, versionTag(cmp.Or(ch.trialFixName(), label)))
+		all = append(all, changingVersionTag(cmp.Or(running, version.label)))
+	} else if version.label != "" {
+		if name := ch.trialFixName(); name != "" {
+			version = nodeVersion{label: name}
+		}
+		all = append(all, versionTag(version))
 	}
 	if n.Size != scene.Outside && ch.hasMoveButtonOn(n) {
 		all = append(all, ch.moveButton())
@@ -124,12 +129,12 @@ func (ch shownChapter) controlsWithoutNode(drawing scene.Scene) []templ.Componen
 func (ch shownChapter) switchState(component string) (label string, isOn, isDue bool) {
 	isFlipped := slices.Contains(ch.flippedComponents(), component)
 	isDue = !isFlipped && !ch.at.HasStep
-	if label := versionLabel(ch.Move.At.Setup, component); label == patchedLabel {
+	if version := versionOf(ch.Move.At.Setup, component); version.isPatch {
 		return "patch", isFlipped, isDue
-	} else if label != "" {
-		return label, isFlipped, isDue
+	} else if version.label != "" {
+		return version.label, isFlipped, isDue
 	}
-	return versionLabel(ch.Before.At.Setup, component), !isFlipped, isDue
+	return versionOf(ch.Before.At.Setup, component).label, !isFlipped, isDue
 }
 
 // addressAfterMove returns the address after the move, with the reader's guess as the answer.
@@ -161,13 +166,13 @@ func (ch shownChapter) describeFlippedVersions(components []string) string {
 	var all []string
 	for _, key := range components {
 		title := ch.at.Scenario.TitleOf(key)
-		switch label := versionLabel(ch.Move.At.Setup, key); label {
-		case "":
+		switch version := versionOf(ch.Move.At.Setup, key); {
+		case version.label == "":
 			all = append(all, title+" is unpatched.")
-		case patchedLabel:
+		case version.isPatch:
 			all = append(all, title+" is patched.")
 		default:
-			all = append(all, title+" runs “"+label+"”.")
+			all = append(all, title+" runs “"+version.label+"”.")
 		}
 	}
 	return strings.Join(all, " ")

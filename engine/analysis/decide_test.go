@@ -151,7 +151,7 @@ func (o *oracle) components() (all [][]int) {
 // compareWithOracle checks each step whose graph is small, and counts those that are decided and not.
 func compareWithOracle(t *testing.T, setup engine.Setup, schedule engine.Schedule, counts map[bool]int) {
 	t.Helper()
-	f := analysis.Extend(nil, setup, schedule).Searched()
+	f := withSearches(analysis.Extend(nil, setup, schedule))
 	o := newOracle(setup, f.Trace.Machine)
 	var at point
 	for n, step := range f.Trace.Steps[:f.Own+1] {
@@ -273,7 +273,7 @@ func counter(last int, properties ...engine.Property[int]) *analysis.ExtendedRun
 }
 
 func TestBoundsClaimNothing(t *testing.T) {
-	f := counter(5_000, engine.Always("small", "Small", failsIn(5_000))).Searched()
+	f := withSearches(counter(5_000, engine.Always("small", "Small", failsIn(5_000))))
 	if got := f.At(0); got != analysis.Decided {
 		t.Errorf("with 5,000 states: At(0) = %q, want %q", got, analysis.Decided)
 	}
@@ -284,7 +284,7 @@ func TestBoundsClaimNothing(t *testing.T) {
 		t.Error("with 5,000 states: Line(0) is empty, want a sentence")
 	}
 
-	f = counter(1_000_000, engine.Always("small", "Small", failsIn(1_000_000))).Searched()
+	f = withSearches(counter(1_000_000, engine.Always("small", "Small", failsIn(1_000_000))))
 	if f.Stop != analysis.AtLengthLimit {
 		t.Errorf("with too many states: Stop = %q, want %q", f.Stop, analysis.AtLengthLimit)
 	}
@@ -303,7 +303,7 @@ func TestBoundsClaimNothing(t *testing.T) {
 }
 
 func TestWithoutDeclarationsEachPropertyIsFailure(t *testing.T) {
-	f := counter(3, engine.Always("never-two", "Never two", failsIn(2))).Searched()
+	f := withSearches(counter(3, engine.Always("never-two", "Never two", failsIn(2))))
 	var got []analysis.Outcome
 	for n := range f.Trace.Steps {
 		got = append(got, f.At(n))
@@ -318,7 +318,7 @@ func TestWithoutDeclarationsEachPropertyIsFailure(t *testing.T) {
 }
 
 func TestFailingModelHasNoTail(t *testing.T) {
-	f := counter(5, engine.Always("fails", "Fails", func(s *int) engine.Reason { return kit.Require(6/(3-*s) > 0, "negative") })).Searched()
+	f := withSearches(counter(5, engine.Always("fails", "Fails", func(s *int) engine.Reason { return kit.Require(6/(3-*s) > 0, "negative") })))
 	if f.Stop != analysis.ModelFailed {
 		t.Errorf("Stop = %q for a property that panics, want %q", f.Stop, analysis.ModelFailed)
 	}

@@ -79,8 +79,8 @@ func TestEndingsOfTheReports(t *testing.T) {
 		},
 	} {
 		unpatched := searched(t, c.id+"?p=report")
-		setup, _ := analysis.Counterpart(unpatched.Setup)
-		patched := analysis.Extend(nil, setup, unpatched.Schedule[:unpatched.Own]).Searched()
+		setup, _ := counterpart(unpatched.Setup)
+		patched := withSearches(analysis.Extend(nil, setup, unpatched.Schedule[:unpatched.Own]))
 		var got []string
 		for _, box := range verdict.OfEnding(result(t, c.id+"?p=report")).Boxes {
 			got = append(got, string(box.Sign)+" "+box.Conclusion.String())

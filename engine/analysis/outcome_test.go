@@ -31,7 +31,7 @@ func extend(t *testing.T, link string) (*analysis.ExtendedRun, int) {
 func searched(t *testing.T, link string) *analysis.ExtendedRun {
 	t.Helper()
 	f, _ := extend(t, link)
-	return f.Searched()
+	return withSearches(f)
 }
 
 const (
@@ -89,7 +89,7 @@ func TestOutcomes(t *testing.T) {
 		{"etcd-13766?p=report&k=10", analysis.Decided, analysis.Failed},
 	} {
 		f, step := extend(t, c.link)
-		f = f.Searched()
+		f = withSearches(f)
 		if f.At(step) != c.now || f.End != c.end {
 			t.Errorf("%s is %s and ends %s, want %s and %s", c.link, f.At(step), f.End, c.now, c.end)
 		}
@@ -124,7 +124,7 @@ func TestEachKnownLimitIsRecognized(t *testing.T) {
 			}
 			f, _ := extend(t, s.ID+"?p="+p.Name)
 			if f.Marks.Failure > f.Own {
-				f = f.Searched()
+				f = withSearches(f)
 			}
 			e := f.Ending(nil)
 			failsAsAnother := e.Conclusion.Kind == analysis.RunFails && e.Limit != p.Name
@@ -166,9 +166,9 @@ func TestReplicasRightlyDiffer(t *testing.T) {
 
 func TestCheapLevelClaimsNothing(t *testing.T) {
 	f, step := extend(t, "hdds-16804?v=containers.1.sends.2&e=s1-1-r.dp1.fo2.s1-1-r.dp1")
-	setup, _ := analysis.Counterpart(f.Setup)
+	setup, _ := counterpart(f.Setup)
 	patched := analysis.Extend(nil, setup, f.Schedule[:f.Own])
-	f.Searched()
+	withSearches(f)
 	if !f.IsPending {
 		t.Error("before the search: IsPending = false, want true")
 	}
@@ -192,7 +192,7 @@ func TestCheapLevelClaimsNothing(t *testing.T) {
 func TestSteppingIntoTheTail(t *testing.T) {
 	for _, s := range reports() {
 		unpatched, report, _ := s.Preset(engine.ReportPresetName)
-		patched, _ := analysis.Counterpart(unpatched)
+		patched, _ := counterpart(unpatched)
 		machines := map[engine.Setup]engine.Machine{}
 		replay := func(u engine.Setup, schedule engine.Schedule) engine.Trace {
 			if machines[u] == nil {
@@ -201,11 +201,11 @@ func TestSteppingIntoTheTail(t *testing.T) {
 			return engine.Replay(machines[u], schedule)
 		}
 		for _, pair := range [][2]engine.Setup{{unpatched, patched}, {patched, unpatched}} {
-			first := analysis.Extend(replay, pair[0], report).Searched()
-			other := analysis.Extend(replay, pair[1], report).Searched()
+			first := withSearches(analysis.Extend(replay, pair[0], report))
+			other := withSearches(analysis.Extend(replay, pair[1], report))
 			for k := first.Own + 1; k <= first.Trace.Len(); k++ {
-				f := analysis.Extend(replay, pair[0], first.Schedule[:k]).Searched()
-				switched := analysis.Extend(replay, pair[1], first.Schedule[:k]).Searched()
+				f := withSearches(analysis.Extend(replay, pair[0], first.Schedule[:k]))
+				switched := withSearches(analysis.Extend(replay, pair[1], first.Schedule[:k]))
 				where := fmt.Sprintf("%s, %s, after stepping to %d", s.ID, pair[0].Words(), k)
 				if !slices.Equal(f.Schedule, first.Schedule) {
 					t.Errorf("%s: the schedule is %s, want %s as before", where, s.Codes(f.Schedule), s.Codes(first.Schedule))

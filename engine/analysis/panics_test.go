@@ -52,7 +52,7 @@ func panicIn(t *testing.T, s *engine.Scenario, name string) {
 func describeRun(at address.Address) *analysis.Result {
 	result := analysis.Analyze(analysis.Replaying(), at)
 	verdict.OfEnding(result)
-	f := result.Extended.Searched()
+	f := withSearches(result.Extended)
 	if failure := f.Marks.Failure; failure >= 0 {
 		result.Summarize(failure)
 		f.Why(f.PropertyAt(failure))

@@ -216,7 +216,7 @@ func TestLook(t *testing.T) {
 	}
 }
 
-func TestTellSortsAndNamesTheFault(t *testing.T) {
+func TestReadAllSortsAndNamesTheFault(t *testing.T) {
 	s := lifts()
 	s.Stories = fstest.MapFS{
 		"b.txt":    {Data: []byte("# B\n\n> next\n")},
@@ -225,10 +225,10 @@ func TestTellSortsAndNamesTheFault(t *testing.T) {
 	}
 	stories, err := story.ReadAll(s.Stories)
 	if err != nil {
-		t.Fatalf("Tell failed: %v", err)
+		t.Fatalf("ReadAll failed: %v", err)
 	}
 	if len(stories) != 2 {
-		t.Fatalf("Tell returned %d stories, want 2, from a.txt and b.txt", len(stories))
+		t.Fatalf("ReadAll returned %d stories, want 2, from a.txt and b.txt", len(stories))
 	}
 	if got := stories[0].Name; got != "a" {
 		t.Errorf("the first story has the name %q, want a", got)
@@ -237,9 +237,9 @@ func TestTellSortsAndNamesTheFault(t *testing.T) {
 		t.Errorf("the second story has the title %q, want B", got)
 	}
 	s.Stories = fstest.MapFS{"c.txt": {Data: []byte("x")}}
-	const want = `stories of lifts: c.txt:1: a story begins with "# " and its title`
+	const want = `c.txt:1: a story begins with "# " and its title`
 	if _, err := story.ReadAll(s.Stories); err == nil || err.Error() != want {
-		t.Errorf("Tell with a story that has no title: the error is %v, want %s", err, want)
+		t.Errorf("ReadAll with a story that has no title: the error is %v, want %s", err, want)
 	}
 }
 

@@ -134,7 +134,7 @@ func New(s *engine.Scenario) (*Lab, error) {
 func playableStories(s *engine.Scenario) ([]story.Story, error) {
 	all, err := story.ReadAll(s.Stories)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("stories of %s: %w", s.ID, err)
 	}
 	var stories []story.Story
 	for _, story := range all {

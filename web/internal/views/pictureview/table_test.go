@@ -22,8 +22,8 @@ func keysOf(sections [][]diagram.Column) (keys []string) {
 
 func TestDivergedColumnGetsTheRoom(t *testing.T) {
 	got := keysOf(chooseSections([]diagram.Column{
-		{Key: "log", Sign: "= same", Width: 20, IsFirst: true},
-		{Key: "reply", Sign: "✕ diverged", Width: 10, IsFirst: true},
+		{Key: "log", Sign: "= same", SignKind: diagram.SignOfNoConcern, Width: 20, IsFirst: true},
+		{Key: "reply", Sign: "✕ diverged", SignKind: diagram.SignOfDivergence, Width: 10, IsFirst: true},
 	}, 25))
 	if !slices.Equal(got, []string{"reply", "/"}) {
 		t.Errorf("got %v, want only the reply", got)
@@ -96,7 +96,7 @@ func TestNarrowColumnKeepsItsSign(t *testing.T) {
 	const available, height = 160, 100
 	p := newPen()
 	p.img = image.NewRGBA(box{0, 0, available, height}.pixels())
-	p.drawCaptions(0, []int{0, available}, []diagram.Column{{Title: "Table cache", Sign: "✕ diverged"}})
+	p.drawCaptions(0, []int{0, available}, []diagram.Column{{Title: "Table cache", Sign: "✕ diverged", SignKind: diagram.SignOfDivergence}})
 	if !bytes.Contains(p.img.Pix, []byte{red.R, red.G, red.B, red.A}) {
 		t.Error("the caption has nothing red")
 	}

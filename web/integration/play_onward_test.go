@@ -1,6 +1,7 @@
 package integration
 
 import (
+	"net/url"
 	"slices"
 	"strings"
 	"testing"
@@ -162,6 +163,24 @@ func TestFollowUpIsOfferedFromTheFailureOn(t *testing.T) {
 	} {
 		if got := has(read(t, link), "#follow-up"); got != want {
 			t.Errorf("%s offers a follow-up: %t, want %t", link, got, want)
+		}
+	}
+}
+
+// The setup of a continued run is too large to search, and the reader has not chosen it.
+func TestContinuedRunLeadsToTheCheckOfThePatch(t *testing.T) {
+	t.Parallel()
+	stops := followMainButton(t, "/s/hdds-16810?k=34&p=limit")
+	if len(stops) < 2 {
+		t.Fatalf("the main button does not continue %s", stops[0])
+	}
+	links := find(read(t, stops[len(stops)-1]), `header a[href*="/check"]`).attrs("href")
+	if len(links) == 0 {
+		t.Fatal("the bar has no link to Check")
+	}
+	for _, link := range links {
+		if target, err := url.Parse(link); err != nil || target.Query().Has("v") {
+			t.Errorf("the bar leads to %s, want Check without a setup", link)
 		}
 	}
 }

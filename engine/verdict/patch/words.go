@@ -166,7 +166,7 @@ func (r Result) CardLine() fix.Sign {
 	case r.Standing == NotReproduced:
 		return r.sign("No order searched has the bug, even unpatched")
 	case r.Standing == BugUndecided:
-		return r.sign("Search unfinished")
+		return r.sign("No answer yet")
 	case r.IsUnfinished:
 		return r.sign("Fixed, but other searches are unfinished")
 	}

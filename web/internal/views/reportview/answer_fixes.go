@@ -10,6 +10,7 @@ import (
 	"interleave/engine/explore/rollout"
 	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
+	"interleave/engine/systems"
 	"interleave/engine/verdict/patch"
 	"interleave/web/internal/page"
 )
@@ -65,11 +66,12 @@ func describeCondition(s *engine.Scenario, row patch.Row) string {
 }
 
 // describeDefault says whether the real system's default settings have a failure of the patch, or returns "".
-func describeDefault(row patch.Row) string {
+func describeDefault(s *engine.Scenario, row patch.Row) string {
 	if !row.Patched().Sign.IsFailure() {
 		return ""
 	}
-	return map[fix.Answer]string{fix.Yes: "with default settings", fix.No: "not with default settings"}[row.ByDefault()]
+	byDefault := "with " + systems.Of(s).Name + "’s defaults" // the model's default settings are others
+	return map[fix.Answer]string{fix.Yes: byDefault, fix.No: "not " + byDefault}[row.ByDefault()]
 }
 
 // describeLimits returns the clauses that limit a ✓, or "".

@@ -126,7 +126,7 @@ func (c comment) formatTable() string {
 			text += tableLine("|", heading)
 		}
 		name := nameRow(s, row)
-		if byDefault := describeDefault(row); byDefault != "" {
+		if byDefault := describeDefault(c.Scenario, row); byDefault != "" {
 			name += " (" + byDefault + ")"
 		}
 		cells := []string{

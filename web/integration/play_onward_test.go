@@ -170,7 +170,7 @@ func TestFollowUpIsOfferedFromTheFailureOn(t *testing.T) {
 // The setup of a continued run is too large to search, and the reader has not chosen it.
 func TestContinuedRunLeadsToTheCheckOfThePatch(t *testing.T) {
 	t.Parallel()
-	stops := followMainButton(t, "/s/hdds-16810?k=34&p=limit")
+	stops := followMainButton(t, linkToEnd(t, "/s/hdds-16810?p=limit-order"))
 	if len(stops) < 2 {
 		t.Fatalf("the main button does not continue %s", stops[0])
 	}

@@ -1,7 +1,9 @@
 package results
 
 import (
+	"slices"
 	"strings"
+	"sync"
 
 	"interleave/engine"
 	"interleave/engine/explore"
@@ -62,7 +64,35 @@ func findBlock(setup engine.Setup, text, heading string) (explore.Result, bool) 
 	if !ok {
 		return explore.Result{}, false
 	}
-	return readResult(setup, lines)
+	key := storedBlock{setup, strings.Join(lines, "\n")}
+	known, isKnown := confirmed.Load(key)
+	if !isKnown {
+		r, ok := readResult(setup, lines)
+		if !ok {
+			return r, false
+		}
+		known, _ = confirmed.LoadOrStore(key, r)
+	}
+	return withOwnAnswers(known.(explore.Result)), true
+}
+
+// A storedBlock is the text of one stored search. Only reports have any, so it keeps no opened file alive.
+type storedBlock struct {
+	setup engine.Setup
+	text  string
+}
+
+// confirmed maps a storedBlock to its [explore.Result]. Reading one builds a machine and replays each counterexample,
+// and every judgement of a patch reads dozens.
+var confirmed sync.Map
+
+// withOwnAnswers returns a copy of r whose answers the caller may change.
+func withOwnAnswers(r explore.Result) explore.Result {
+	r.Answers = slices.Clone(r.Answers)
+	for i := range r.Answers {
+		r.Answers[i].Schedule = slices.Clone(r.Answers[i].Schedule)
+	}
+	return r
 }
 
 // blockLines returns the lines under a heading.

@@ -7,8 +7,6 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/scenarios/hdds16810"
-	"interleave/scenarios/hdds17458"
 )
 
 // TestCrowdedTimelineKeepsItsPoint gives a lane more names than it has room for.
@@ -41,10 +39,10 @@ func TestTimelineHasTheEventsOfTheCause(t *testing.T) {
 		step     int
 		event    string
 	}{
-		{hdds16810.Scenario(), "p=limit-order", 7, "Pulls block 1"},
-		{hdds16810.Scenario(), "p=limit", 3, "Misses chunk 2"},
-		{hdds16810.Scenario(), "p=closed", 4, "Pulls block 1"},
-		{hdds17458.Scenario(), "p=report", 3, "Applies purge"},
+		{report("hdds-16810"), "p=limit-order", 7, "Pulls block 1"},
+		{report("hdds-16810"), "p=limit", 3, "Misses chunk 2"},
+		{report("hdds-16810"), "p=closed", 4, "Pulls block 1"},
+		{report("hdds-17458"), "p=report", 3, "Applies purge"},
 	} {
 		placed := newPen().placeEvents(subjectIn(t, c.scenario, c.query).timeline, placesWidth)
 		if !slices.ContainsFunc(placed, func(e placedEvent) bool { return e.step == c.step && e.text == c.event }) {
@@ -57,7 +55,7 @@ func TestFutilePatchIsNotGreen(t *testing.T) {
 	for query, want := range map[string]bool{"p=limit-order": false, "p=patched": true} {
 		p := newPen()
 		p.img = image.NewRGBA(box{0, 0, cardWidth, leastHeight}.pixels())
-		p.drawTimeline(0, subjectIn(t, hdds16810.Scenario(), query).timeline, "")
+		p.drawTimeline(0, subjectIn(t, report("hdds-16810"), query).timeline, "")
 		if got := bytes.Contains(p.img.Pix, []byte{green.R, green.G, green.B, green.A}); got != want {
 			t.Errorf("the timeline of %s has green: %v, want %v", query, got, want)
 		}

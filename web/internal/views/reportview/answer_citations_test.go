@@ -15,7 +15,7 @@ import (
 
 // The step page asks about every run of a reader. Only a run that the Report cites may cost any replay.
 func TestCitationsReplayNothingForOtherRuns(t *testing.T) {
-	cited := pointsWithRecordings(answerOf(t, hdds17579.Scenario()))[0].Run
+	cited := pointsWithRecordings(answerOf(t, engine.Find(reports(), "hdds-17579")))[0].Run
 
 	s := hdds17579.Scenario()
 	builds := 0

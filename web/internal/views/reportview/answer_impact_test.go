@@ -12,7 +12,6 @@ import (
 	"interleave/engine/report/fix"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/hdds17458"
-	"interleave/scenarios/hdds17579"
 	"interleave/scenarios/skeleton"
 	"interleave/web/internal/places"
 )
@@ -172,7 +171,7 @@ func TestSeverityWithoutImpactsIsPlain(t *testing.T) {
 }
 
 func TestFollowUpOf17579HasARun(t *testing.T) {
-	points := answerOf(t, hdds17579.Scenario()).Points
+	points := answerOf(t, engine.Find(reports(), "hdds-17579")).Points
 	i := slices.IndexFunc(points, func(p patch.Point) bool { return p.Group.Effect == patch.OtherFix })
 	if i < 0 {
 		t.Fatal("no point is about the follow-up")

@@ -7,7 +7,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/verdict/patch"
-	"interleave/scenarios/hdds16832"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/testdata/clustertest"
 )
@@ -80,7 +79,7 @@ func TestEveryAdviceNamesTheCombinationsSearched(t *testing.T) {
 }
 
 func TestCompleteTableCountsNoCombinations(t *testing.T) {
-	page := plainWords(markupOf(t, checkViewOf(t, hdds16832.Scenario(), "").Fragment()))
+	page := plainWords(markupOf(t, checkViewOf(t, engine.Find(reports(), "hdds-16832"), "").Fragment()))
 	if strings.Contains(page, "combinations") {
 		t.Errorf("a table with a row for each combination counts them:\n%s", page)
 	}

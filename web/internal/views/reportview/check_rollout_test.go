@@ -8,7 +8,6 @@ import (
 	"interleave/engine/explore/rollout"
 	"interleave/engine/report/fix"
 	"interleave/engine/verdict/patch"
-	"interleave/scenarios/hdds16832"
 	"interleave/scenarios/testdata/clustertest"
 )
 
@@ -49,7 +48,7 @@ func TestNodeIsSparedOnlyWithinNamedBounds(t *testing.T) {
 }
 
 func TestAnotherBugDoesNotHideWhichNodeIsEnough(t *testing.T) {
-	v := checkViewOf(t, hdds16832.Scenario(), "")
+	v := checkViewOf(t, engine.Find(reports(), "hdds-16832"), "")
 	got := wordsOf(t, v.Fragment(), "needed")
 	if want := "Only om1 "; !strings.HasPrefix(got, want) {
 		t.Errorf("the advice is %q, want it to begin with %q", got, want)

@@ -24,7 +24,7 @@ const (
 const Boom = "index out of range [7] with length 3"
 
 // Failing returns a minimal scenario in which two OMs each count to two. It has no preset "report",
-// essence, strip, stories or claims. The function that fault names panics once both have counted to
+// stories or claims. The function that fault names panics once both have counted to
 // one, after a1.a2.
 func Failing(fault Fault) *engine.Scenario {
 	ready := false

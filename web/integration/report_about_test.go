@@ -10,6 +10,8 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/google/go-cmp/cmp"
+
 	"interleave/engine"
 	"interleave/engine/claim"
 	"interleave/engine/statespace"
@@ -29,9 +31,9 @@ func row(t *testing.T, page, id string) selection {
 // claiming starts a server that tests some claims of the first report.
 func claiming(t *testing.T, base string, claims []claim.Claim) *web.Site {
 	t.Helper()
-	s := *listed()[0]
+	s := hdds17458.Scenario() // the setups of a mere copy would lack their stored results
 	s.Claims = claims
-	return searching(t, web.Config{Scenarios: []*engine.Scenario{&s}, Base: baseURL(t, base)})
+	return searching(t, web.Config{Scenarios: []*engine.Scenario{s}, Base: baseURL(t, base), TrustVerdicts: true})
 }
 
 // claimed returns the claims of the first report with these IDs.
@@ -65,7 +67,10 @@ func TestAboutPage(t *testing.T) {
 	if first := text(body(t, get(h, aboutPath))); !strings.Contains(first, "A deleted bucket comes back") {
 		t.Errorf("before the claims are checked the page says %s, want the report's title", first)
 	}
-	page := await(t, h, aboutPath, "4 confirmed")
+	page := awaitFinal(t, h, aboutPath)
+	if !strings.Contains(text(page), "4 confirmed") {
+		t.Errorf("the page says %s, want 4 confirmed claims", text(page))
+	}
 	for id, parts := range want {
 		for _, part := range parts {
 			if r := row(t, page, id); !r.has(part) {
@@ -81,8 +86,8 @@ func TestAboutPage(t *testing.T) {
 			t.Errorf("the page says %q, want no claim of proof or safety", never)
 		}
 	}
-	if again := body(t, get(h, aboutPath)); again != page {
-		t.Error("the same address gives another page afterwards")
+	if diff := cmp.Diff(page, body(t, get(h, aboutPath))); diff != "" {
+		t.Errorf("the same address gives another page afterwards (-before +after):\n%s", diff)
 	}
 }
 

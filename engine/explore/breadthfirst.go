@@ -110,7 +110,7 @@ func (b *breadthFirst) reportProgress() {
 	b.reported = now
 	found := b.total.Found
 	expanded := b.total.Expanded
-	left := estimateRemaining(b.previousSize, b.levelSize)
+	left := EstimateRemaining(b.previousSize, b.levelSize)
 	if left >= 0 {
 		left = b.levelEnd - expanded + max(left, found-b.levelEnd)
 	}

@@ -1,4 +1,4 @@
-package explore
+package explore_test
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"interleave/engine"
+	"interleave/engine/explore"
 )
 
 // A replay and a search agree about liveness. The replay of a run ends with a violation if the search
@@ -15,7 +16,7 @@ import (
 func TestEndedAsSearched(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := drawn(t)
-		for i, a := range Search(context.Background(), m, Options{}).Answers {
+		for i, a := range explore.Search(context.Background(), m, explore.Options{}).Answers {
 			if a.Kind == engine.KindEventually && a.Found() && !violatedAtTheEnd(m, a.Schedule, i) {
 				t.Fatalf("the counterexample of %s, %v, does not violate it at its end", a.Name, a.Schedule)
 			}
@@ -54,11 +55,11 @@ func happening(m engine.Machine, events []engine.EventInfo) engine.Schedule {
 
 // isCounterexample tries every way in which a run can be over.
 func isCounterexample(m engine.Machine, run engine.Schedule, property int) bool {
-	ways := []Answer{{Finish: engine.DeadEnd, Loop: -1}, {Finish: engine.Standstill, Loop: -1}}
+	ways := []explore.Answer{{Finish: engine.DeadEnd, Loop: -1}, {Finish: engine.Standstill, Loop: -1}}
 	for n := range run {
-		ways = append(ways, Answer{Finish: engine.Loop, Loop: n})
+		ways = append(ways, explore.Answer{Finish: engine.Loop, Loop: n})
 	}
-	return slices.ContainsFunc(ways, func(a Answer) bool {
+	return slices.ContainsFunc(ways, func(a explore.Answer) bool {
 		a.Kind = engine.KindEventually
 		a.Schedule = run
 		a.Reason = "asked for by witness"
@@ -79,7 +80,7 @@ func TestShortenEnded(t *testing.T) {
 			if v.Kind != engine.KindEventually {
 				continue
 			}
-			short, err := Shorten(context.Background(), m, run, v.Property, Options{})
+			short, err := explore.Shorten(context.Background(), m, run, v.Property, explore.Options{})
 			if violated := violatedAtTheEnd(m, run, i); violated != (err == nil) {
 				t.Fatalf("%v violates %s: %v, and Shorten has the error %v, want an error exactly without a violation",
 					run, v.Property, violated, err)

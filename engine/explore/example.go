@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/explore/internal/walk"
 )
 
 // shorteningSteps limits the events replayed to shorten one example, so that an interrupted
@@ -21,18 +22,18 @@ func (s *simulation) answerFromShortestRun(property int, a *Answer) {
 	var best []int
 	var tail int
 	w := s.newWalker()
-	w.watched = []int{property}
+	w.Watched = []int{property}
 	for i, e := range found.examples {
-		w.randomRun(s.options.Seed, e.run, s.options.MaxDepth)
-		if w.decidedAt[property] != e.steps {
+		w.RandomRun(s.options.Seed, e.run, s.options.MaxDepth)
+		if w.DecidedAt[property] != e.steps {
 			panic(nondeterminismPanic())
 		}
-		if f := engine.Contain(func() { w.shortenRun(property) }); f != nil { // shortening tries new runs, which may panic
-			panic(s.locatePanicByReplay(f, w.events))
+		if f := engine.Contain(func() { shortenRun(w, property) }); f != nil { // shortening tries new runs, which may panic
+			panic(s.locatePanicByReplay(f, w.Events))
 		}
-		if i == 0 || len(w.events) < len(best) {
-			best = slices.Clone(w.events)
-			tail = w.tailStart
+		if i == 0 || len(w.Events) < len(best) {
+			best = slices.Clone(w.Events)
+			tail = w.TailStart
 		}
 	}
 	s.replayAndAudit(best, map[int]bool{})
@@ -41,36 +42,18 @@ func (s *simulation) answerFromShortestRun(property int, a *Answer) {
 
 // shortenRun removes events from the walker's run as long as it still violates or meets the property, and
 // leaves the result in the walker. For an eventually-property, each attempt gets a new tail.
-func (w *walker) shortenRun(property int) {
-	needed := w.decidedAt[property]
-	if w.properties[property].Kind == engine.KindEventually {
-		needed = w.tailStart
+func shortenRun(w *walk.Walker, property int) {
+	needed := w.DecidedAt[property]
+	if w.Properties[property].Kind == engine.KindEventually {
+		needed = w.TailStart
 	}
 	t := trimmer{eventsLeft: shorteningSteps}
 	t.try = func(events []int) ([]int, bool) {
-		w.replayUntilDecided(events, property)
-		t.eventsLeft -= len(w.events) - w.tailStart
-		return slices.Clone(w.events[:w.tailStart]), w.decidedAt[property] != undecided
+		w.ReplayUntilDecided(events, property)
+		t.eventsLeft -= len(w.Events) - w.TailStart
+		return slices.Clone(w.Events[:w.TailStart]), w.DecidedAt[property] != walk.Undecided
 	}
-	w.replayUntilDecided(t.removePairs(t.minimize(slices.Clone(w.events[:needed]))), property)
-}
-
-// replayUntilDecided replays events, skipping disabled ones, until the property is violated or met. For
-// an eventually-property it then adds the tail.
-func (w *walker) replayUntilDecided(events []int, property int) {
-	w.reset()
-	for _, event := range events {
-		if w.decidedAt[property] != undecided {
-			break
-		}
-		if w.cursor.Allows(event) {
-			w.applyEvent(event)
-		}
-	}
-	w.tailStart = len(w.events)
-	if w.properties[property].Kind == engine.KindEventually {
-		w.runTail()
-	}
+	w.ReplayUntilDecided(t.removePairs(t.minimize(slices.Clone(w.Events[:needed]))), property)
 }
 
 // confirmByReplay replays schedule with [engine.Replay], as pages do, and sets a's verdict,

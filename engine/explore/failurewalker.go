@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/explore/internal/walk"
 	"interleave/engine/internal/yield"
 )
 
@@ -18,7 +19,7 @@ const (
 
 // failureWalker looks for a failure by replaying known runs and by making random ones.
 type failureWalker struct {
-	*walker
+	*walk.Walker
 	machine engine.Machine
 	query   FailureQuery
 }
@@ -30,10 +31,10 @@ type failingRun struct {
 }
 
 func newFailureWalker(m engine.Machine, q FailureQuery) *failureWalker {
-	w := newWalker(m, m.Check(q.From))
-	w.start = q.From
-	w.watched = q.Properties
-	w.usedUp = q.UsedUp
+	w := walk.New(m, m.Check(q.From))
+	w.Start = q.From
+	w.Watched = q.Properties
+	w.UsedUp = q.UsedUp
 	return &failureWalker{w, m, q}
 }
 
@@ -42,7 +43,7 @@ func newFailureWalker(m engine.Machine, q FailureQuery) *failureWalker {
 func (w *failureWalker) findPathToFailure(ctx context.Context, r *FailureResult) {
 	found := w.tryKnownFailingRuns(ctx)
 	for ; found == nil && r.Runs < w.query.Runs && !yield.Stopped(ctx); r.Runs++ {
-		w.randomRun(failureSeed, r.Runs, failureRunDepth)
+		w.RandomRun(failureSeed, r.Runs, failureRunDepth)
 		if run, ok := w.prefixToFirstFailure(); ok {
 			found = append(found, run)
 		}
@@ -62,11 +63,11 @@ func (w *failureWalker) findPathToFailure(ctx context.Context, r *FailureResult)
 // may lie anywhere along such a schedule.
 func (w *failureWalker) tryKnownFailingRuns(ctx context.Context) (found []failingRun) {
 	try := func(events []int) {
-		w.replayEnabled(events)
-		if len(w.events) == 0 && len(events) > 0 {
+		w.ReplayEnabled(events)
+		if len(w.Events) == 0 && len(events) > 0 {
 			return
 		}
-		w.runTail()
+		w.RunTail()
 		run, ok := w.prefixToFirstFailure()
 		if ok && !slices.ContainsFunc(found, func(other failingRun) bool { return slices.Equal(other.events, run.events) }) {
 			found = append(found, run)
@@ -81,8 +82,7 @@ func (w *failureWalker) tryKnownFailingRuns(ctx context.Context) (found []failin
 			}
 		}
 		for i := 0; i < len(events) && !yield.Stopped(ctx); i++ {
-			w.reset()
-			if w.cursor.Allows(events[i]) {
+			if w.CanBeginWith(events[i]) {
 				try(events[i:])
 			}
 		}
@@ -90,31 +90,21 @@ func (w *failureWalker) tryKnownFailingRuns(ctx context.Context) (found []failin
 	return found
 }
 
-// replayEnabled replays events from the start, skipping disabled ones. It adds no tail.
-func (w *failureWalker) replayEnabled(events []int) {
-	w.reset()
-	for _, event := range events {
-		if w.cursor.Allows(event) {
-			w.applyEvent(event)
-		}
-	}
-}
-
 // prefixToFirstFailure returns the walker's run up to its first failure, and false if it does not fail.
 func (w *failureWalker) prefixToFirstFailure() (run failingRun, ok bool) {
-	first := undecided
-	for _, property := range w.watched {
-		step := w.decidedAt[property]
-		if step == undecided || first != undecided && step >= first {
+	first := walk.Undecided
+	for _, property := range w.Watched {
+		step := w.DecidedAt[property]
+		if step == walk.Undecided || first != walk.Undecided && step >= first {
 			continue
 		}
 		first = step
-		if w.properties[property].Kind == engine.KindEventually {
-			step = w.tailStart
+		if w.Properties[property].Kind == engine.KindEventually {
+			step = w.TailStart
 		}
-		run = failingRun{slices.Clone(w.events[:step]), property}
+		run = failingRun{slices.Clone(w.Events[:step]), property}
 	}
-	return run, first != undecided
+	return run, first != walk.Undecided
 }
 
 // shortenRun removes events from a run as long as its first failure still violates the same property. For an
@@ -122,20 +112,20 @@ func (w *failureWalker) prefixToFirstFailure() (run failingRun, ok bool) {
 func (w *failureWalker) shortenRun(run failingRun) engine.Schedule {
 	t := trimmer{eventsLeft: maxTrimEvents}
 	t.try = func(events []int) ([]int, bool) {
-		w.replayEnabled(events)
-		if w.properties[run.property].Kind == engine.KindEventually {
-			w.runTail()
-			t.eventsLeft -= len(w.events) - w.tailStart
+		w.ReplayEnabled(events)
+		if w.Properties[run.property].Kind == engine.KindEventually {
+			w.RunTail()
+			t.eventsLeft -= len(w.Events) - w.TailStart
 		}
 		shorter, ok := w.prefixToFirstFailure()
 		return shorter.events, ok && shorter.property == run.property
 	}
-	w.replayEnabled(t.removePairs(t.minimize(run.events)))
-	if w.properties[run.property].Kind == engine.KindEventually {
-		w.runTail()
+	w.ReplayEnabled(t.removePairs(t.minimize(run.events)))
+	if w.Properties[run.property].Kind == engine.KindEventually {
+		w.RunTail()
 	}
 	counterexample := engine.Schedule{}
-	for _, event := range w.events {
+	for _, event := range w.Events {
 		counterexample = append(counterexample, w.machine.Events()[event].Event)
 	}
 	return counterexample

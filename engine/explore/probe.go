@@ -60,11 +60,11 @@ func (s *simulation) checkRunsRepeatable() {
 	seen := map[int]bool{}
 	steps := 0
 	for run := 0; run < min(s.total.runs, auditedRuns) && steps < auditedSteps; run++ {
-		w.randomRun(s.options.Seed, run, s.options.MaxDepth)
-		if s.replayAndAudit(w.events, seen) != w.cursor.State() {
+		w.RandomRun(s.options.Seed, run, s.options.MaxDepth)
+		if s.replayAndAudit(w.Events, seen) != w.State() {
 			panic(nondeterminismPanic())
 		}
-		steps += len(w.events)
+		steps += len(w.Events)
 	}
 }
 
@@ -78,10 +78,10 @@ func nondeterminismPanic() *engine.Panic {
 // the events that lead to it.
 func (s *simulation) locatePanic() *engine.Panic {
 	w := s.newWalker()
-	if engine.Contain(func() { w.randomRun(s.options.Seed, s.total.failedRun, s.options.MaxDepth) }) == nil {
+	if engine.Contain(func() { w.RandomRun(s.options.Seed, s.total.failedRun, s.options.MaxDepth) }) == nil {
 		return s.total.panicked
 	}
-	return s.locatePanicByReplay(s.total.panicked, w.events)
+	return s.locatePanicByReplay(s.total.panicked, w.Events)
 }
 
 // locatePanicByReplay replays events and searches one step further, to repeat the panic behind f.

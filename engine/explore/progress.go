@@ -49,9 +49,9 @@ func (p Progress) Outlook() string {
 	return fmt.Sprintf("at most about %s to go", max(left, time.Second).Round(time.Second))
 }
 
-// estimateRemaining estimates how many states lie at all greater depths, given the numbers at the
+// EstimateRemaining estimates how many states lie at all greater depths, given the numbers at the
 // last two depths, before and last, and assuming the same ratio. It returns -1 if last >= before.
-func estimateRemaining(before, last int) int {
+func EstimateRemaining(before, last int) int {
 	if last >= before {
 		return -1
 	}

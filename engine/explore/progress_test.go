@@ -1,8 +1,10 @@
-package explore
+package explore_test
 
 import (
 	"testing"
 	"time"
+
+	"interleave/engine/explore"
 )
 
 // Once the levels of a search shrink, the estimate of the remaining states is never too low, and near
@@ -25,7 +27,7 @@ func TestLater(t *testing.T) {
 		if i == 0 {
 			continue
 		}
-		got := estimateRemaining(levels[i-1], n)
+		got := explore.EstimateRemaining(levels[i-1], n)
 		switch {
 		case 2*i <= 3*most && got >= 0:
 			t.Errorf("level %d is no smaller than the one before: the estimate is %d, want none (negative)", i, got)
@@ -39,13 +41,13 @@ func TestLater(t *testing.T) {
 
 func TestOutlook(t *testing.T) {
 	for _, c := range []struct {
-		now  Progress
+		now  explore.Progress
 		says string
 	}{
-		{Progress{States: 900, Frontier: 300, Left: -1, Elapsed: time.Minute}, "no end in sight yet"},
-		{Progress{States: 900, Frontier: 300, Left: 300, Elapsed: time.Minute}, "at most about 30s to go"},
-		{Progress{States: 900, Frontier: 1, Left: 1, Elapsed: time.Minute}, "at most about 1s to go"},
-		{Progress{States: 2, Frontier: 2, Left: 2}, "no end in sight yet"},
+		{explore.Progress{States: 900, Frontier: 300, Left: -1, Elapsed: time.Minute}, "no end in sight yet"},
+		{explore.Progress{States: 900, Frontier: 300, Left: 300, Elapsed: time.Minute}, "at most about 30s to go"},
+		{explore.Progress{States: 900, Frontier: 1, Left: 1, Elapsed: time.Minute}, "at most about 1s to go"},
+		{explore.Progress{States: 2, Frontier: 2, Left: 2}, "no end in sight yet"},
 	} {
 		if got := c.now.Outlook(); got != c.says {
 			t.Errorf("%+v: %q, want %q", c.now, got, c.says)

@@ -5,13 +5,11 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/explore"
 	"interleave/scenarios/hdds13086"
 	"interleave/scenarios/hdds17458"
 )
 
-// reports has the reports that the quick tests use. Go compiles each imported one again for the internal
-// tests of this package, so they do not import all.
+// reports has the reports that the quick tests use.
 var reports = map[string]func() *engine.Scenario{
 	"hdds-13086": hdds13086.Scenario,
 	"hdds-17458": hdds17458.Scenario,
@@ -31,6 +29,6 @@ func againstBruteForce(t *testing.T, reports map[string]func() *engine.Scenario,
 		if !ok {
 			t.Fatalf("there is no setup %s", name)
 		}
-		explore.CompareAll(t, name, u.Machine())
+		compareAll(t, name, u.Machine())
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"interleave/engine"
+	"interleave/engine/explore/internal/walk"
 	"interleave/engine/internal/yield"
 )
 
@@ -139,16 +140,16 @@ func (s *simulation) run(ctx context.Context) Result {
 	return r
 }
 
-func (s *simulation) newWalker() *walker {
-	w := newWalker(s.machine, s.properties)
-	w.usedUp = s.options.UsedUp
+func (s *simulation) newWalker() *walk.Walker {
+	w := walk.New(s.machine, s.properties)
+	w.UsedUp = s.options.UsedUp
 	return w
 }
 
 // runBatches executes batches of runs until none is left or ctx ends. It finishes each batch that
 // it begins, so the completed runs are always numbered from 0 without gaps.
 func (s *simulation) runBatches(ctx context.Context) {
-	var w *walker
+	var w *walk.Walker
 	batch := newTally(len(s.properties))
 	for !yield.Stopped(ctx) {
 		first, end := s.nextBatch()
@@ -162,7 +163,7 @@ func (s *simulation) runBatches(ctx context.Context) {
 				w = s.newWalker()
 			}
 			for ; n < end; n++ {
-				w.randomRun(s.options.Seed, n, s.options.MaxDepth)
+				w.RandomRun(s.options.Seed, n, s.options.MaxDepth)
 				batch.addRun(n, w)
 			}
 		})

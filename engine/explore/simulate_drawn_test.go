@@ -1,4 +1,4 @@
-package explore
+package explore_test
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"interleave/engine"
+	"interleave/engine/explore"
 )
 
 // TestSimulateDrawnModels holds random runs against the search and against replays, on small
@@ -14,8 +15,8 @@ import (
 func TestSimulateDrawnModels(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := drawn(t)
-		searched := Search(context.Background(), m, Options{})
-		r := Simulate(context.Background(), m, SimulationOptions{Runs: 50, Seed: rapid.Uint64().Draw(t, "seed"), MaxDepth: 20})
+		searched := explore.Search(context.Background(), m, explore.Options{})
+		r := explore.Simulate(context.Background(), m, explore.SimulationOptions{Runs: 50, Seed: rapid.Uint64().Draw(t, "seed"), MaxDepth: 20})
 		if r.Panic != nil {
 			t.Fatalf("Simulate: Failure = %v, want none", r.Panic)
 		}
@@ -41,17 +42,4 @@ func TestSimulateDrawnModels(t *testing.T) {
 			}
 		}
 	})
-}
-
-// DrawWalk draws a machine and makes a random run of it. It returns the events before the tail, and
-// for each property whether the walker has found it decided. It serves tests that import package analysis.
-func DrawWalk(t *rapid.T) (m engine.Machine, events engine.Schedule, decided []bool) {
-	m = drawn(t)
-	s := simulation{machine: m, properties: m.Check(m.Start())}
-	w := newWalker(m, s.properties)
-	w.randomRun(rapid.Uint64().Draw(t, "seed"), 0, 10)
-	for _, step := range w.decidedAt {
-		decided = append(decided, step != undecided)
-	}
-	return m, s.toSchedule(w.events[:w.tailStart]), decided
 }

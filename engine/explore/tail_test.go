@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/explore"
+	"interleave/engine/explore/internal/walk"
 )
 
 // leaveAlone gives the fair events their turns until a state comes again with the same turn. The steps
@@ -33,11 +33,26 @@ func leaveAlone(trace engine.Trace) (whole engine.Trace, repeats int) {
 	return trace, trace.Len()
 }
 
+// drawWalk draws a machine and makes a random run of it. It returns the events before the tail, and
+// for each property whether the walker has found it decided.
+func drawWalk(t *rapid.T) (m engine.Machine, events engine.Schedule, decided []bool) {
+	m = drawn(t)
+	w := walk.New(m, m.Check(m.Start()))
+	w.RandomRun(rapid.Uint64().Draw(t, "seed"), 0, 10)
+	for _, step := range w.DecidedAt {
+		decided = append(decided, step != walk.Undecided)
+	}
+	for _, event := range w.Events[:w.TailStart] {
+		events = append(events, m.Events()[event].Event)
+	}
+	return m, events, decided
+}
+
 // TestTailMissesNothing checks that a walker finds each property violated that is never met again if its run
 // is left alone, and no other. The tail of a page has the same events, but ends at the first fair loop.
 func TestTailMissesNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		m, events, violated := explore.DrawWalk(t)
+		m, events, violated := drawWalk(t)
 		trace, repeats := leaveAlone(engine.Replay(m, events))
 		onPage, _ := analysis.Continue(engine.Replay(m, events))
 		for n := range min(len(onPage.Steps), len(trace.Steps)) {

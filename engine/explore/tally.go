@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/explore/internal/walk"
 )
 
 // keptExamples is how many runs are shortened for each property. Shortening often ends in a local
@@ -41,18 +42,18 @@ func (t *tally) clear() {
 
 // addRun adds to t's counts the random run that w has just made. run is its number, by which it can
 // be repeated.
-func (t *tally) addRun(run int, w *walker) {
+func (t *tally) addRun(run int, w *walk.Walker) {
 	t.runs++
-	t.steps += len(w.events)
-	t.longest = max(t.longest, len(w.events))
-	if !w.settled {
+	t.steps += len(w.Events)
+	t.longest = max(t.longest, len(w.Events))
+	if !w.IsSettled {
 		t.unsettled++
 	}
-	if w.isExcused {
+	if w.IsExcused {
 		t.atBound++
 	}
-	for i, step := range w.decidedAt {
-		if step != undecided {
+	for i, step := range w.DecidedAt {
+		if step != walk.Undecided {
 			t.properties[i].runs++
 			t.properties[i].keepIfShort(example{step, run})
 		}

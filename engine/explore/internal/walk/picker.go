@@ -1,4 +1,4 @@
-package explore
+package walk
 
 import (
 	"math/bits"

@@ -265,3 +265,6 @@ func TestHarnessAxe(t *testing.T) {
 	axe(t, tb, "color-contrast")
 	wantFailures(t, func(tt testing.TB) { axe(tt, newTab(tt, scriptOff)) }, "use a tab with them")
 }
+
+// tickets are the IDs of the reports that readers meet first.
+var tickets = []string{"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810"}

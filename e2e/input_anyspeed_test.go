@@ -14,6 +14,7 @@ import (
 	"sync"
 	"testing"
 
+	"interleave/e2e/sweep"
 	"interleave/engine"
 	"interleave/engine/enginetest"
 	"interleave/scenarios"
@@ -207,9 +208,9 @@ func shuffled[T any](random *rand.Rand, items []T) []T {
 
 // TestRandomInputsAtAnySpeed chooses gestures during the slow run, because each must be possible on two
 // pages: on the first, which is all that the quick reader sees, and on the one that the slow reader has reached.
-func TestRandomInputsAtAnySpeed(t *testing.T) { testRandomInputsAtAnySpeed(t, quickCases) }
+func TestRandomInputsAtAnySpeed(t *testing.T) { testRandomInputsAtAnySpeed(t, sweep.Sample) }
 
-func testRandomInputsAtAnySpeed(t *testing.T, p portion) {
+func testRandomInputsAtAnySpeed(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	patient := startFresh(t)
 	starts := []string{
@@ -225,7 +226,7 @@ func testRandomInputsAtAnySpeed(t *testing.T, p portion) {
 		"hdds-16810?e=st2-1-3.f2-1.rp2-1-0.rp2-1-1",
 		"hdds-17458/challenge/try-it-yourself?e=a1.a1.a2",
 	}
-	for i, start := range casesOf(p, starts) {
+	for i, start := range sweep.Cases(p, starts) {
 		t.Run(start, func(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(*inputSeed, uint64(i)))

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/e2e/sweep"
 	"interleave/scenarios"
 )
 
@@ -97,9 +98,9 @@ func tripsOf(tb *tab, run, class string) []string {
 }
 
 // The arrow of a key event touches its two ends and nothing else, in every report and window.
-func TestArrowsCrossNothing(t *testing.T) { testArrowsCrossNothing(t, quickCases) }
+func TestArrowsCrossNothing(t *testing.T) { testArrowsCrossNothing(t, sweep.Sample) }
 
-func testArrowsCrossNothing(t *testing.T, p portion) {
+func testArrowsCrossNothing(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOn)
@@ -113,7 +114,7 @@ func testArrowsCrossNothing(t *testing.T, p portion) {
 		trips = append(trips, tripsOf(tb, base+run, "quote")...)
 	}
 	arrows := 0
-	for _, address := range casesOf(p, trips) {
+	for _, address := range sweep.Cases(p, trips) {
 		openLive(tb, address)
 		tb.atEachSize(screens, func(size [2]int) {
 			where := fmt.Sprint(strings.TrimPrefix(address, base), " at ", size)

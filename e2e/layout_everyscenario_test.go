@@ -5,13 +5,14 @@ package e2e_test
 import (
 	"testing"
 
+	"interleave/e2e/sweep"
 	"interleave/scenarios"
 )
 
 // The pages of every scenario fit each window size. TestEveryPage checks more, but of fewer scenarios.
-func TestEveryScenarioFits(t *testing.T) { testEveryScenarioFits(t, quickCases) }
+func TestEveryScenarioFits(t *testing.T) { testEveryScenarioFits(t, sweep.Sample) }
 
-func testEveryScenarioFits(t *testing.T, p portion) {
+func testEveryScenarioFits(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOn)
@@ -26,7 +27,7 @@ func testEveryScenarioFits(t *testing.T, p portion) {
 			paths = append(paths, report+"?p=patched", report+"/check", report+"/about")
 		}
 	}
-	for _, path := range casesOf(p, paths) {
+	for _, path := range sweep.Cases(p, paths) {
 		tb.size(1440, 900)
 		tb.open(base + path)
 		fits(t, tb, path)

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"interleave/e2e/sweep"
 )
 
 // diagramFaults lists the texts of a diagram that are cut, small, outside their box, on top of each other or
@@ -101,9 +103,9 @@ func TestDiagramFaultsSeesABorder(t *testing.T) {
 }
 
 // TestDiagramFits measures states that have many nodes, long values and full queues in each window.
-func TestDiagramFits(t *testing.T) { testDiagramFits(t, quickCases) }
+func TestDiagramFits(t *testing.T) { testDiagramFits(t, sweep.Sample) }
 
-func testDiagramFits(t *testing.T, p portion) {
+func testDiagramFits(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
@@ -119,7 +121,7 @@ func testDiagramFits(t *testing.T, p portion) {
 		"etcd-13766?p=limit", "16832?k=60&p=restart", "kafka-kip-101?p=kip-279", "16810?p=over-claim-adopt",
 		"16810?k=11&p=report", "17579?k=27&p=patched", "16804?k=8&p=lesson",
 	}
-	for _, state := range casesOf(p, states) {
+	for _, state := range sweep.Cases(p, states) {
 		if state[0] == '1' {
 			state = "hdds-" + state
 		}

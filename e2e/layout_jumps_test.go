@@ -8,6 +8,7 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/e2e/sweep"
 	"interleave/engine/enginetest"
 	"interleave/scenarios"
 )
@@ -33,16 +34,16 @@ const belowTheBar = `Math.ceil(Math.max(
 	document.documentElement.scrollHeight - innerHeight))`
 
 // TestNothingJumps steps through the run of each report, and through a random one, on a laptop and on a phone.
-func TestNothingJumps(t *testing.T) { testNothingJumps(t, quickCases) }
+func TestNothingJumps(t *testing.T) { testNothingJumps(t, sweep.Sample) }
 
-func testNothingJumps(t *testing.T, p portion) {
+func testNothingJumps(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	base := common(t)
 	for _, s := range scenarios.All() {
 		t.Run(s.ID, func(t *testing.T) {
 			tb := newTab(t, scriptOn)
 			report := "/s/" + s.ID + "?k=0&p=report"
-			if p == quickCases {
+			if p == sweep.Sample {
 				tb.size(1280, 720)
 				openLive(tb, base+report)
 				if over := eval[int](tb, belowTheBar); over > 0 {
@@ -50,7 +51,7 @@ func testNothingJumps(t *testing.T, p portion) {
 				}
 			}
 			random := enginetest.RandomRun(s, rand.New(rand.NewPCG(7, 6)))
-			for _, start := range casesOf(p, []string{report, random.At(0).String()}) {
+			for _, start := range sweep.Cases(p, []string{report, random.At(0).String()}) {
 				for _, size := range [][2]int{{1366, 650}, {390, 844}} {
 					tb.size(size[0], size[1])
 					openLive(tb, base+start)

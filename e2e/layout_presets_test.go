@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/e2e/sweep"
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
@@ -36,9 +37,9 @@ func presetState(s *engine.Scenario, name string) string {
 // TestEveryPresetFits visits all presets on two small laptops. Those that readers meet first must not
 // scroll, and neither must the empty run of a ticket. A rare preset may, if its failure stays in sight.
 // The quick test leaves out the rare presets.
-func TestEveryPresetFits(t *testing.T) { testEveryPresetFits(t, quickCases) }
+func TestEveryPresetFits(t *testing.T) { testEveryPresetFits(t, sweep.Sample) }
 
-func testEveryPresetFits(t *testing.T, p portion) {
+func testEveryPresetFits(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	const leastFitting = 127 // of the rare presets
 	base := common(t)
@@ -56,12 +57,12 @@ func testEveryPresetFits(t *testing.T, p portion) {
 	fitting := 0
 	for _, s := range scenarios.All() {
 		isTicket := slices.Contains(tickets, s.ID)
-		if isTicket && p == quickCases {
+		if isTicket && p == sweep.Sample {
 			want(t, "whether the empty run of "+s.ID+" fits", fits("/s/"+s.ID), true)
 		}
 		for _, preset := range s.Presets {
 			isMain := isTicket && slices.Contains([]string{"report", "lesson", "patched", "converges"}, preset.Name)
-			if !p.takes(isMain) {
+			if !p.Takes(isMain) {
 				continue
 			}
 			switch {
@@ -74,7 +75,7 @@ func testEveryPresetFits(t *testing.T, p portion) {
 			}
 		}
 	}
-	if p == otherCases && fitting < leastFitting {
+	if p == sweep.Rest && fitting < leastFitting {
 		t.Errorf("%d rare presets fit, want at least %d", fitting, leastFitting)
 	}
 }
@@ -102,9 +103,9 @@ func TestTasksAndEmbedNeedNoScrolling(t *testing.T) {
 }
 
 // TestChaptersFit visits the main chapters of all walkthroughs, before and after the reader's turn.
-func TestChaptersFit(t *testing.T) { testChaptersFit(t, quickCases) }
+func TestChaptersFit(t *testing.T) { testChaptersFit(t, sweep.Sample) }
 
-func testChaptersFit(t *testing.T, p portion) {
+func testChaptersFit(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	const isStacked = `[...document.querySelectorAll(".stage .column-sections")].some((e) => getComputedStyle(e).display === "flex")`
 	const moved = `[...document.querySelectorAll(".narrated .column:not(.folded)")].filter((e) => getComputedStyle(e).order !== "0").map((e) => e.dataset.column).join()`
@@ -140,7 +141,7 @@ func testChaptersFit(t *testing.T, p portion) {
 			}
 		}
 	}
-	for _, path := range casesOf(p, paths) {
+	for _, path := range sweep.Cases(p, paths) {
 		check(path)
 	}
 }
@@ -163,10 +164,12 @@ func TestSavedPagesFit(t *testing.T) {
 var firstViolation = regexp.MustCompile(`data-violations="(\d+)`)
 
 // A saved comparison has its runs side by side, so its cells are narrower than on any other page.
-func TestSavedComparisonsFit(t *testing.T) {
+func TestSavedComparisonsFit(t *testing.T) { testSavedComparisonsFit(t, sweep.Sample) }
+
+func testSavedComparisonsFit(t *testing.T, cases sweep.Portion) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
-	for _, s := range scenarios.All() {
+	for _, s := range sweep.Cases(cases, scenarios.All()) {
 		if !slices.Contains(tickets, s.ID) {
 			continue
 		}
@@ -193,9 +196,9 @@ func TestSavedComparisonsFit(t *testing.T) {
 }
 
 // TestRandomStatesFit draws seeded states with faults and mixed versions.
-func TestRandomStatesFit(t *testing.T) { testRandomStatesFit(t, quickCases) }
+func TestRandomStatesFit(t *testing.T) { testRandomStatesFit(t, sweep.Sample) }
 
-func testRandomStatesFit(t *testing.T, p portion) {
+func testRandomStatesFit(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
@@ -206,7 +209,7 @@ func testRandomStatesFit(t *testing.T, p portion) {
 			links = append(links, enginetest.RandomRun(s, random).String())
 		}
 	}
-	for _, link := range casesOf(p, links) {
+	for _, link := range sweep.Cases(p, links) {
 		tb.open(base + link)
 		tb.atEachSize([][2]int{{1280, 720}, {1920, 950}, {820, 1180}, {390, 844}}, func(size [2]int) {
 			if faults := eval[string](tb, diagramFaults); faults != "" {

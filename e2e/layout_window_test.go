@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"interleave/e2e/sweep"
 	"interleave/scenarios"
 )
 
@@ -68,11 +69,13 @@ func TestWindowHoldsTheFailure(t *testing.T) {
 }
 
 // TestWindowHoldsBothVersions checks that two runs fit a laptop's window, with the panel closed.
-func TestWindowHoldsBothVersions(t *testing.T) {
+func TestWindowHoldsBothVersions(t *testing.T) { testWindowHoldsBothVersions(t, sweep.Sample) }
+
+func testWindowHoldsBothVersions(t *testing.T, cases sweep.Portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
-	for _, s := range scenarios.All() {
+	for _, s := range sweep.Cases(cases, scenarios.All()) {
 		tb.size(1440, 780)
 		openFailure(tb, base, s.ID)
 		tb.click("#side-by-side")

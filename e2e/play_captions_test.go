@@ -9,6 +9,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"interleave/e2e/sweep"
 	"interleave/scenarios"
 )
 
@@ -108,7 +109,9 @@ func awaitPlay(tb *tab, last string) (rests []int) {
 }
 
 // TestPlayTellsTheStory watches each report fail, and goes on with the patch by keyboard.
-func TestPlayTellsTheStory(t *testing.T) {
+func TestPlayTellsTheStory(t *testing.T) { testPlayTellsTheStory(t, sweep.Sample) }
+
+func testPlayTellsTheStory(t *testing.T, cases sweep.Portion) {
 	t.Parallel()
 	wantRests := map[string][2][]int{
 		"hdds-17458": {{0, 3, 7, 10, 11, 14}, {14, 15, 22, 26, 29}},
@@ -119,7 +122,7 @@ func TestPlayTellsTheStory(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	tb.motion(true)
 	tb.before(recordPlay)
-	for _, s := range scenarios.All() {
+	for _, s := range sweep.Cases(cases, scenarios.All()) {
 		openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
 		failure := tb.attr("#mark-failure", "data-step")
 		tb.click("#play")

@@ -7,6 +7,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"interleave/e2e/sweep"
 	"interleave/scenarios"
 )
 
@@ -111,12 +112,12 @@ func TestLinkOffersReplay(t *testing.T) {
 	}
 }
 
-func TestEachFailureOffersReplay(t *testing.T) { testEachFailureOffersReplay(t, quickCases) }
+func TestEachFailureOffersReplay(t *testing.T) { testEachFailureOffersReplay(t, sweep.Sample) }
 
-func testEachFailureOffersReplay(t *testing.T, p portion) {
+func testEachFailureOffersReplay(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	tb := newViewer(t, holdSteps)
-	for _, s := range casesOf(p, scenarios.All()) {
+	for _, s := range sweep.Cases(p, scenarios.All()) {
 		run := common(t) + "/s/" + s.ID + "?p=report&k="
 		openLive(tb, run+"0")
 		failure := tb.attr("#mark-failure", "data-step")

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"testing"
 
+	"interleave/e2e/sweep"
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/scenarios"
@@ -54,15 +55,15 @@ func stepsOfTicket(s *engine.Scenario) (links []string) {
 }
 
 // Every button of the five tickets' main runs and tasks has a label of one line, on two laptops.
-func TestLabelsFitTheirButtons(t *testing.T) { testLabelsFitTheirButtons(t, quickCases) }
+func TestLabelsFitTheirButtons(t *testing.T) { testLabelsFitTheirButtons(t, sweep.Sample) }
 
-func testLabelsFitTheirButtons(t *testing.T, p portion) {
+func testLabelsFitTheirButtons(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
 	sizes := [][2]int{{1280, 720}, {1440, 780}}
 	for _, s := range scenarios.All()[:5] {
-		for _, link := range casesOf(p, stepsOfTicket(s)) {
+		for _, link := range sweep.Cases(p, stepsOfTicket(s)) {
 			tb.open(base + link)
 			tb.atEachSize(sizes, func(size [2]int) {
 				want(t, fmt.Sprint("the faults of the buttons of ", link, " at ", size), eval[string](tb, buttonFaults), "")

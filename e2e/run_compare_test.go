@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"interleave/e2e/sweep"
 	"interleave/scenarios"
 )
 
@@ -117,13 +118,13 @@ func TestVoteInCompare(t *testing.T) {
 }
 
 // For every scenario, the reported run and its patched run fit side by side at each window size.
-func TestCompareReports(t *testing.T) { testCompareReports(t, quickCases) }
+func TestCompareReports(t *testing.T) { testCompareReports(t, sweep.Sample) }
 
-func testCompareReports(t *testing.T, p portion) {
+func testCompareReports(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOn)
-	for _, s := range casesOf(p, scenarios.All()) {
+	for _, s := range sweep.Cases(p, scenarios.All()) {
 		tb.size(1440, 900)
 		tb.open(base + "/s/" + s.ID + "?p=report")
 		tb.click("#side-by-side")

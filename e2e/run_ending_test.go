@@ -7,14 +7,15 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"interleave/e2e/sweep"
 	"interleave/scenarios"
 )
 
 // TestEndingsAndPlay presses Play, an ending and "See the patch act". With less motion, Play goes from
 // one key event to the next: to the failure, and with the patch to the end of that run.
-func TestEndingsAndPlay(t *testing.T) { testEndingsAndPlay(t, quickCases) }
+func TestEndingsAndPlay(t *testing.T) { testEndingsAndPlay(t, sweep.Sample) }
 
-func testEndingsAndPlay(t *testing.T, p portion) {
+func testEndingsAndPlay(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOn)
@@ -29,7 +30,7 @@ func testEndingsAndPlay(t *testing.T, p portion) {
 		}
 		t.Fatalf("%s: Play does not lead to %s", tb.location(), selector)
 	}
-	for _, s := range casesOf(p, scenarios.All()) {
+	for _, s := range sweep.Cases(p, scenarios.All()) {
 		openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
 		tb.motion(false)
 		playTo(".verdict.bad")

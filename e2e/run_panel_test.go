@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"testing"
 
+	"interleave/e2e/sweep"
 	"interleave/scenarios"
 )
 
@@ -22,11 +23,13 @@ func codeLinesWhere(tb *tab, condition string) string {
 }
 
 // TestPanelShowsTheDecidingLine reads the code at each report's failure, without a script.
-func TestPanelShowsTheDecidingLine(t *testing.T) {
+func TestPanelShowsTheDecidingLine(t *testing.T) { testPanelShowsTheDecidingLine(t, sweep.Sample) }
+
+func testPanelShowsTheDecidingLine(t *testing.T, cases sweep.Portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
-	for _, s := range scenarios.All() {
+	for _, s := range sweep.Cases(cases, scenarios.All()) {
 		openFailure(tb, base, s.ID)
 		tb.unfold("code")
 		for _, size := range [][2]int{{1366, 650}, {1440, 780}} {

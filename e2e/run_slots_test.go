@@ -9,6 +9,8 @@ import (
 	"interleave/scenarios"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"interleave/e2e/sweep"
 )
 
 // slotBoxes lists where each slot and its button stand in their node. The halves of a split button count as one.
@@ -22,11 +24,13 @@ const slotBoxes = `[...document.querySelectorAll(".stage .event-slot")].flatMap(
 }).join("; ")`
 
 // TestSlotsHoldStill checks that the slots have the same boxes all along the run of each report.
-func TestSlotsHoldStill(t *testing.T) {
+func TestSlotsHoldStill(t *testing.T) { testSlotsHoldStill(t, sweep.Sample) }
+
+func testSlotsHoldStill(t *testing.T, cases sweep.Portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOn)
-	for _, s := range scenarios.All() {
+	for _, s := range sweep.Cases(cases, scenarios.All()) {
 		_, schedule, _ := s.Preset("report")
 		first := map[[2]int]string{}
 		for _, step := range []int{0, len(schedule) / 2, len(schedule) - 1} {

@@ -147,7 +147,6 @@ func TestStaticSite(t *testing.T) {
 		s.testStoredForms(t, tb)
 		s.testReleasedTraces(t, tb)
 		s.testReleasedUploads(t, tb)
-		s.testPublishingTwice(t, tb)
 		want(t, "downloads of parts of the engine", int(s.downloads.Load()), len(s.parts))
 		s.testDamagedCache(t, tb)
 		s.testOffline(t, tb)

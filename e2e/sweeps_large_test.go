@@ -2,38 +2,66 @@
 
 package e2e_test
 
-import "testing"
+import (
+	"testing"
+
+	"interleave/e2e/sweep"
+)
 
 // These take the cases that the quick test of the same name leaves out. They are the part sweeps of ./check.
 
-func TestLargeArrowsCrossNothing(t *testing.T) { testArrowsCrossNothing(t, otherCases) }
+func TestLargeArrowsCrossNothing(t *testing.T) { testArrowsCrossNothing(t, sweep.Rest) }
 
-func TestLargeChaptersFit(t *testing.T) { testChaptersFit(t, otherCases) }
+func TestLargeChaptersFit(t *testing.T) { testChaptersFit(t, sweep.Rest) }
 
-func TestLargeCompareReports(t *testing.T) { testCompareReports(t, otherCases) }
+func TestLargeCompareReports(t *testing.T) { testCompareReports(t, sweep.Rest) }
 
-func TestLargeEachFailureOffersReplay(t *testing.T) { testEachFailureOffersReplay(t, otherCases) }
+func TestLargeEachFailureOffersReplay(t *testing.T) { testEachFailureOffersReplay(t, sweep.Rest) }
 
-func TestLargeEndingsAndPlay(t *testing.T) { testEndingsAndPlay(t, otherCases) }
+func TestLargeEndingsAndPlay(t *testing.T) { testEndingsAndPlay(t, sweep.Rest) }
 
-func TestLargeEveryPresetFits(t *testing.T) { testEveryPresetFits(t, otherCases) }
+func TestLargeEveryPresetFits(t *testing.T) { testEveryPresetFits(t, sweep.Rest) }
 
-func TestLargeEveryScenarioFits(t *testing.T) { testEveryScenarioFits(t, otherCases) }
+func TestLargeEveryScenarioFits(t *testing.T) { testEveryScenarioFits(t, sweep.Rest) }
 
-func TestLargeLabelsFitTheirButtons(t *testing.T) { testLabelsFitTheirButtons(t, otherCases) }
+func TestLargeLabelsFitTheirButtons(t *testing.T) { testLabelsFitTheirButtons(t, sweep.Rest) }
 
-func TestLargeNothingJumps(t *testing.T) { testNothingJumps(t, otherCases) }
+func TestLargeNothingJumps(t *testing.T) { testNothingJumps(t, sweep.Rest) }
 
 func TestLargePresentedDiagramsAreLegible(t *testing.T) {
-	testPresentedDiagramsAreLegible(t, otherCases)
+	testPresentedDiagramsAreLegible(t, sweep.Rest)
 }
 
-func TestLargeRandomInputsAtAnySpeed(t *testing.T) { testRandomInputsAtAnySpeed(t, otherCases) }
+func TestLargeRandomInputsAtAnySpeed(t *testing.T) { testRandomInputsAtAnySpeed(t, sweep.Rest) }
 
-func TestLargeRandomStatesFit(t *testing.T) { testRandomStatesFit(t, otherCases) }
+func TestLargeRandomStatesFit(t *testing.T) { testRandomStatesFit(t, sweep.Rest) }
 
-func TestLargeReadings(t *testing.T) { testReadings(t, otherCases) }
+func TestLargeReadings(t *testing.T) { testReadings(t, sweep.Rest) }
 
-func TestLargeDiagramFits(t *testing.T) { testDiagramFits(t, otherCases) }
+func TestLargeDiagramFits(t *testing.T) { testDiagramFits(t, sweep.Rest) }
 
-func TestLargeVoteOnEachReport(t *testing.T) { testVoteOnEachReport(t, otherCases) }
+func TestLargeVoteOnEachReport(t *testing.T) { testVoteOnEachReport(t, sweep.Rest) }
+
+func TestLargePanelShowsTheDecidingLine(t *testing.T) { testPanelShowsTheDecidingLine(t, sweep.Rest) }
+
+func TestLargePlayTellsTheStory(t *testing.T) { testPlayTellsTheStory(t, sweep.Rest) }
+
+func TestLargeWindowHoldsBothVersions(t *testing.T) { testWindowHoldsBothVersions(t, sweep.Rest) }
+
+func TestLargeSlotsHoldStill(t *testing.T) { testSlotsHoldStill(t, sweep.Rest) }
+
+func TestLargeSavedComparisonsFit(t *testing.T) { testSavedComparisonsFit(t, sweep.Rest) }
+
+// TestLargeStaticSite builds a site of its own, and then a second time, which takes minutes.
+func TestLargeStaticSite(t *testing.T) {
+	t.Parallel()
+	s := buildSite(t)
+	t.Run("publishing twice", func(t *testing.T) {
+		s.testPublishingTwice(t, newReader(t, s.trace+"?k=1"))
+		want(t, "downloads of parts of the engine", int(s.downloads.Load()), len(s.parts))
+	})
+	t.Run("main buttons", func(t *testing.T) {
+		s.withholdEngine(t)
+		s.testMainButtons(t, sweep.Rest)
+	})
+}

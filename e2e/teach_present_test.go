@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"interleave/e2e/sweep"
 )
 
 // TestPresentedChapterIsLarge measures a narrow table, a wide one and cards on a small projector.
@@ -30,9 +32,9 @@ func TestPresentedChapterIsLarge(t *testing.T) {
 }
 
 // TestPresentedDiagramsAreLegible measures the smallest text on each screen of the five tickets' walkthroughs.
-func TestPresentedDiagramsAreLegible(t *testing.T) { testPresentedDiagramsAreLegible(t, quickCases) }
+func TestPresentedDiagramsAreLegible(t *testing.T) { testPresentedDiagramsAreLegible(t, sweep.Sample) }
 
-func testPresentedDiagramsAreLegible(t *testing.T, p portion) {
+func testPresentedDiagramsAreLegible(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	const smallest = `Math.min(...[...document.querySelectorAll(".mid .stage :not(.sr, .sent, .sr *, .sent *)")]
 		.filter((e) => e.checkVisibility() && [...e.childNodes].some((n) => n.data?.trim()))
@@ -52,7 +54,7 @@ func testPresentedDiagramsAreLegible(t *testing.T, p portion) {
 			tb.press(kb.PageDown) // to its second slide
 		}
 	}
-	for _, id := range casesOf(p, tickets) {
+	for _, id := range sweep.Cases(p, tickets) {
 		eachScreen(t, tb, id, check)
 		check() // the summary
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"unicode"
 
+	"interleave/e2e/sweep"
 	"interleave/engine"
 	"interleave/engine/teach/walkthrough"
 	"interleave/scenarios"
@@ -17,13 +18,13 @@ import (
 // TestReadings reads each walkthrough by keyboard. It answers the questions rightly and wrongly in
 // turn, tries the other orders, and makes the moves. A screen reader must get each result, and Next must keep its place.
 // The quick test reads the walkthroughs of the five tickets.
-func TestReadings(t *testing.T) { testReadings(t, quickCases) }
+func TestReadings(t *testing.T) { testReadings(t, sweep.Sample) }
 
-func testReadings(t *testing.T, p portion) {
+func testReadings(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	base := common(t)
 	for _, s := range scenarios.All() {
-		if !p.takes(slices.Contains(tickets, s.ID)) {
+		if !p.Takes(slices.Contains(tickets, s.ID)) {
 			continue
 		}
 		if walkthrough.Has(s) {

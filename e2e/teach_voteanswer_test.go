@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/e2e/sweep"
 	"interleave/engine"
 	"interleave/scenarios"
 )
@@ -186,11 +187,11 @@ func (c *class) checkVoteWithoutAnswer() {
 
 // A class goes through the main run of each report. It votes once without an answer, and at each step that has one.
 // Package web checks that the answers are true.
-func TestVoteOnEachReport(t *testing.T) { testVoteOnEachReport(t, quickCases) }
+func TestVoteOnEachReport(t *testing.T) { testVoteOnEachReport(t, sweep.Sample) }
 
-func testVoteOnEachReport(t *testing.T, p portion) {
+func testVoteOnEachReport(t *testing.T, p sweep.Portion) {
 	t.Parallel()
-	for _, s := range casesOf(p, scenarios.All()) {
+	for _, s := range sweep.Cases(p, scenarios.All()) {
 		t.Run(s.ID, func(t *testing.T) { teachMainRun(t, s) })
 	}
 }

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -92,23 +93,23 @@ func TestCIRunsEachPartOnce(t *testing.T) {
 	}
 }
 
-// sweepsWith returns the sorted names of the browser sweeps that the files call with a portion of their cases.
+// sweepsWith returns the sorted names of the sweeps that the files with a matching name call with a portion of their cases.
 func sweepsWith(t *testing.T, portion, glob string) []string {
 	t.Helper()
-	files, err := filepath.Glob("../../" + glob)
+	call := regexp.MustCompile(`(\w+)\(t, sweep\.` + portion + `\)`)
+	var names []string
+	err := filepath.WalkDir("../..", func(file string, _ fs.DirEntry, err error) error {
+		if isMatch, _ := filepath.Match(glob, filepath.Base(file)); err != nil || !isMatch {
+			return err
+		}
+		text, err := os.ReadFile(file)
+		for _, m := range call.FindAllSubmatch(text, -1) {
+			names = append(names, filepath.Dir(file)+" "+string(m[1]))
+		}
+		return err
+	})
 	if err != nil {
 		t.Fatal(err)
-	}
-	call := regexp.MustCompile(`(\w+)\(t, ` + portion + `\)`)
-	var names []string
-	for _, file := range files {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, m := range call.FindAllSubmatch(text, -1) {
-			names = append(names, string(m[1]))
-		}
 	}
 	if len(names) == 0 {
 		t.Fatalf("%s calls no sweep with %s, want some", glob, portion)
@@ -119,9 +120,9 @@ func sweepsWith(t *testing.T, portion, glob string) []string {
 
 // If a sweep lacked one of its two tests, some of its cases would never run, and nothing would fail.
 func TestCIRunsBothPortionsOfEachSweep(t *testing.T) {
-	quick := sweepsWith(t, "quickCases", "e2e/*_test.go")
-	large := sweepsWith(t, "otherCases", "e2e/sweeps_large_test.go")
-	if diff := cmp.Diff(quick, large); diff != "" {
-		t.Errorf("the parts run different sweeps (-browser +sweeps):\n%s", diff)
+	sampled := sweepsWith(t, "Sample", "*_test.go")
+	large := sweepsWith(t, "Rest", "sweeps_large_test.go")
+	if diff := cmp.Diff(sampled, large); diff != "" {
+		t.Errorf("the parts run different sweeps (-each change +sweeps):\n%s", diff)
 	}
 }

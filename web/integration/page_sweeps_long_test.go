@@ -2,7 +2,11 @@
 
 package integration
 
-import "testing"
+import (
+	"testing"
+
+	"interleave/e2e/sweep"
+)
 
 // These take the cases that the quick test of the same name leaves out.
 
@@ -21,7 +25,11 @@ func TestLargeCardsAgreeWithTheirPages(t *testing.T) { testCardsAgreeWithTheirPa
 func TestLargeChapters(t *testing.T) { testChapters(t, otherCases) }
 
 func TestLargeApplyFromEveryKindOfRun(t *testing.T) { testApplyFromEveryKindOfRun(t, otherCases) }
-func TestLargeEveryChangeOfSettings(t *testing.T)   { testEveryChangeOfSettings(t, otherCases) }
+func TestLargeEveryChangeOfSettings(t *testing.T)   { testChangesOfOtherRuns(t, sweep.Sample) }
+
+func testChangesOfOtherRuns(t *testing.T, choices sweep.Portion) {
+	testEveryChangeOfSettings(t, otherCases, choices)
+}
 
 func TestLargeSearchTakesNoVerdictFromOthers(t *testing.T) {
 	testSearchTakesNoVerdictFromOthers(t, otherCases)
@@ -35,7 +43,7 @@ func TestLargeLabelsLeadToFailure(t *testing.T) { testLabelsLeadToFailure(t, lis
 
 func TestLargeVotePageHasNoHint(t *testing.T) { testVotePageHasNoHint(t, listed()[1:]) }
 
-func TestLargeAnswersViolateTheProperty(t *testing.T) { testAnswersViolateTheProperty(t, listed()) }
+func TestLargeAnswersViolateTheProperty(t *testing.T) { testAnswersViolateTheProperty(t, sweep.Sample) }
 
 func TestLargeExportOfPresets(t *testing.T) { testExportOfPresets(t, listed()[1:]) }
 

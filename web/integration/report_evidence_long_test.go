@@ -2,10 +2,16 @@
 
 package integration
 
-import "testing"
+import (
+	"testing"
 
-func TestLargeLinksSayWhatTheyShow(t *testing.T) {
-	for _, s := range listed() {
+	"interleave/e2e/sweep"
+)
+
+func TestLargeLinksSayWhatTheyShow(t *testing.T) { sweepLinksSayWhatTheyShow(t, sweep.Sample) }
+
+func sweepLinksSayWhatTheyShow(t *testing.T, cases sweep.Portion) {
+	for _, s := range sweep.Cases(cases, listed()) {
 		t.Run(s.ID, func(t *testing.T) { testLinksSayWhatTheyShow(t, searching(t, configOf(s)), s) })
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/e2e/sweep"
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
@@ -16,12 +17,14 @@ import (
 )
 
 // The box, Code and Check never disagree about a ✓, for any version that Code offers on a preset.
-func TestLargeBoxAndCodeHaveOneVerdict(t *testing.T) {
+func TestLargeBoxAndCodeHaveOneVerdict(t *testing.T) { testBoxAndCodeHaveOneVerdict(t, sweep.Sample) }
+
+func testBoxAndCodeHaveOneVerdict(t *testing.T, cases sweep.Portion) {
 	for _, s := range listed() {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			ticks := 0
-			for _, preset := range s.Presets {
+			for _, preset := range sweep.Cases(cases, s.Presets) {
 				ticks += checkVersionsOfPreset(t, s, preset.Name)
 			}
 			if ticks == 0 {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/e2e/sweep"
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
@@ -64,11 +65,11 @@ func resultOf(at address.Address) *analysis.Result {
 }
 
 // The quick test has HDDS-16092. Its changes keep the run, shorten it, lead to another failure and cure the bug.
-func TestEveryChangeOfSettings(t *testing.T) { testEveryChangeOfSettings(t, firstCase) }
+func TestEveryChangeOfSettings(t *testing.T) { testEveryChangeOfSettings(t, firstCase, sweep.All) }
 
 // Each single change of a main run leads to a failure of the bug, or to a page that says that none was found. That
 // page agrees with a search of the whole setup.
-func testEveryChangeOfSettings(t *testing.T, p portion) {
+func testEveryChangeOfSettings(t *testing.T, p portion, choices sweep.Portion) {
 	runs := mainRuns(t)
 	quick := slices.IndexFunc(runs, func(run address.Address) bool { return run.Scenario.ID == "hdds-16092" })
 	runs[0], runs[quick] = runs[quick], runs[0]
@@ -76,7 +77,7 @@ func testEveryChangeOfSettings(t *testing.T, p portion) {
 	for _, run := range casesOf(p, runs) {
 		page := read(t, run.String())
 		property := resultOf(run).Summarize(run.Step).Property
-		for _, choice := range otherChoices(page) {
+		for _, choice := range sweep.Cases(choices, otherChoices(page)) {
 			t.Run(fmt.Sprint(run.Scenario.ID, ",", run.Preset, ",", choice), func(t *testing.T) {
 				link := applyOnPage(t, page, choice)
 				key, value, _ := strings.Cut(choice, "=")

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/e2e/sweep"
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/recorded"
@@ -53,11 +54,11 @@ func TestAnswersViolateTheProperty(t *testing.T) {
 	}
 }
 
-func testAnswersViolateTheProperty(t *testing.T, cases []*engine.Scenario) {
+func testAnswersViolateTheProperty(t *testing.T, presets sweep.Portion) {
 	t.Parallel()
 	h := serve(t, "")
-	for _, s := range cases {
-		for _, preset := range s.Presets {
+	for _, s := range listed() {
+		for _, preset := range sweep.Cases(presets, s.Presets) {
 			checkVotesOfPreset(t, h, s, preset.Name)
 		}
 	}

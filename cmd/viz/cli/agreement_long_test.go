@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/cmd/viz/cli/internal/runarg"
+	"interleave/e2e/sweep"
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
@@ -27,9 +28,11 @@ var slowDisputedRuns = []string{
 		"&e=a1.a1.c1.st1.w1.v1.en1.rs1.a2.a2.c2.st2.w2.v2.en2.a3.s3.w3.rs2.a3.c3.st3.w3.v3.en3.rs3",
 }
 
-func TestLargeOutputsAgreeOnPresets(t *testing.T) {
+func TestLargeOutputsAgreeOnPresets(t *testing.T) { testOutputsAgreeOnPresets(t, sweep.Sample) }
+
+func testOutputsAgreeOnPresets(t *testing.T, cases sweep.Portion) {
 	eachReport(t, func(t *testing.T, server pageServer, s *engine.Scenario) {
-		for _, link := range presetRuns(t, s) {
+		for _, link := range sweep.Cases(cases, presetRuns(t, s)) {
 			compareOutputs(t, server, link)
 		}
 	})
@@ -43,10 +46,12 @@ func TestLargeEachCrossReplaysToItsFailureWithItsFix(t *testing.T) { eachReport(
 
 func TestLargeEachTickExcludesTheFailuresOfItsColumn(t *testing.T) { eachReport(t, compareTicks) }
 
-func TestLargeOutputsAgreeOnRandomRuns(t *testing.T) {
+func TestLargeOutputsAgreeOnRandomRuns(t *testing.T) { testOutputsAgreeOnRandomRuns(t, sweep.Sample) }
+
+func testOutputsAgreeOnRandomRuns(t *testing.T, cases sweep.Portion) {
 	const runs = 6
 	eachReport(t, func(t *testing.T, server pageServer, s *engine.Scenario) {
-		for _, link := range slices.Concat(randomRuns(s, runs), waitingRuns(s, 2)) {
+		for _, link := range sweep.Cases(cases, slices.Concat(waitingRuns(s, 2), randomRuns(s, runs))) {
 			compareOutputs(t, server, link)
 			compareRetellings(t, server, link)
 		}

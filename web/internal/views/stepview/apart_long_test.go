@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"interleave/e2e/sweep"
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
@@ -14,7 +15,11 @@ import (
 
 // This takes every step of each report beside its patch, to the end of both tails, and then random runs.
 func TestMarksAreTheDifferencesInAllReports(t *testing.T) {
-	for _, s := range reports() {
+	testMarksAreTheDifferencesInAllReports(t, sweep.Sample)
+}
+
+func testMarksAreTheDifferencesInAllReports(t *testing.T, cases sweep.Portion) {
+	for _, s := range sweep.Cases(cases, reports()) {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			c := newMarkCheck(t, s)

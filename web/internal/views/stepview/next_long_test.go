@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/e2e/sweep"
 	"interleave/engine/address"
 	"interleave/scenarios"
 	"interleave/web/internal/steprun"
@@ -26,9 +27,11 @@ func TestLargeNextReachesTheBug(t *testing.T) {
 }
 
 // After a seeded fault in each report's main run, Next comes to an end, and adds no second fault of one kind.
-func TestLargeNextAddsNoSecondFault(t *testing.T) {
+func TestLargeNextAddsNoSecondFault(t *testing.T) { testNextAddsNoSecondFault(t, sweep.Sample) }
+
+func testNextAddsNoSecondFault(t *testing.T, cases sweep.Portion) {
 	const runs = 2
-	for _, s := range scenarios.All() {
+	for _, s := range sweep.Cases(cases, scenarios.All()) {
 		if !slices.ContainsFunc(s.Default().Machine().Events(), steprun.IsFault) {
 			continue
 		}

@@ -35,8 +35,8 @@ func (f Finish) Says(first, last int) string {
 // must happen eventually if it stays possible.
 func Fair(events []EventInfo) []int {
 	var fair []int
-	for n, e := range events {
-		if e.Fair && e.Absent == "" {
+	for n := range events {
+		if e := &events[n]; e.Fair && e.Absent == "" {
 			fair = append(fair, n)
 		}
 	}

@@ -296,16 +296,26 @@ func (c *compiled[S]) Find(name string) (int, bool) {
 
 func (c *compiled[S]) Choices(state State) []Choice {
 	s := state.(S)
-	var choices []Choice
+	choices := make([]Choice, 0, countExisting(c.events))
 	var i int
 	defer repanicWithName(func() string { return c.wordsFuncName(i) })
-	for n, e := range c.events {
+	for n := range c.events {
 		i = n
-		if e.Absent == "" {
-			choices = append(choices, Choice{Event: e, Words: c.eventWords(&s, i), Reason: c.blockedReason(&s, i)})
+		if c.events[i].Absent == "" {
+			choices = append(choices, Choice{Event: c.events[i], Words: c.eventWords(&s, i), Reason: c.blockedReason(&s, i)})
 		}
 	}
 	return choices
+}
+
+// countExisting returns how many of the events exist in their setup.
+func countExisting(events []EventInfo) (n int) {
+	for i := range events {
+		if events[i].Absent == "" {
+			n++
+		}
+	}
+	return n
 }
 
 func (c *compiled[S]) Words(state State, event int) Words {

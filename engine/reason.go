@@ -103,45 +103,46 @@ func (r Reason) Cells(names Names) []string {
 
 // expandPlaceholders replaces the placeholders in text with the numbers of the reason.
 func (r Reason) expandPlaceholders(text string, names Names) string {
-	var b strings.Builder
-	for {
-		open := strings.IndexByte(text, '{')
-		if open < 0 && b.Len() == 0 {
-			return text
-		}
-		if open < 0 {
-			b.WriteString(text)
-			return b.String()
-		}
+	open := strings.IndexByte(text, '{')
+	if open < 0 {
+		return text
+	}
+	expanded := make([]byte, 0, 256) // on the stack: each step of a replay expands several reasons
+	for ; open >= 0; open = strings.IndexByte(text, '{') {
 		end := open + strings.IndexByte(text[open:], '}')
 		if end <= open+1 || text[open+1] < '0' || text[open+1] > '7' {
 			panic(fmt.Sprintf("the reason %q has a brace that begins none of {0} to {7}", r.Text))
 		}
-		b.WriteString(text[:open])
-		b.WriteString(r.formatPlaceholder(text[open+1:end], names))
+		expanded = append(expanded, text[:open]...)
+		expanded = r.appendPlaceholder(expanded, text[open+1:end], names)
 		text = text[end+1:]
 	}
+	return string(append(expanded, text...))
 }
 
-// formatPlaceholder returns what replaces one placeholder, given without its braces as mark. If its
+// appendPlaceholder appends what replaces one placeholder, given without its braces as mark. If its
 // number is 2, "0" gives "2", "0|flush|flushes" gives "2 flushes", and "0:answer" gives
 // names["answer"][2].
-func (r Reason) formatPlaceholder(mark string, names Names) string {
+func (r Reason) appendPlaceholder(text []byte, mark string, names Names) []byte {
 	n := r.numberAt(uint(mark[0] - '0'))
-	if one, many, ok := strings.Cut(mark[1:], "|"); ok && one == "" {
-		one, many, _ = strings.Cut(many, "|")
-		if n == 1 {
-			return "1 " + one
+	if list, ok := strings.CutPrefix(mark[1:], ":"); ok {
+		words := names[list]
+		if n < 0 || n >= len(words) {
+			panic(fmt.Sprintf("the reason %q needs name %d of the list %q, and Model.Names has %d", r.Text, n, list, len(words)))
 		}
-		return strconv.Itoa(n) + " " + many
+		return append(text, words[n]...)
 	}
-	if list := strings.TrimPrefix(mark[1:], ":"); list != mark[1:] {
-		if n < 0 || n >= len(names[list]) {
-			panic(fmt.Sprintf("the reason %q needs name %d of the list %q, and Model.Names has %d", r.Text, n, list, len(names[list])))
-		}
-		return names[list][n]
+	text = strconv.AppendInt(text, int64(n), 10)
+	nouns, ok := strings.CutPrefix(mark[1:], "|")
+	if !ok {
+		return text
 	}
-	return strconv.Itoa(n)
+	noun, plural, _ := strings.Cut(nouns, "|")
+	if n != 1 {
+		noun = plural
+	}
+	text = append(text, ' ')
+	return append(text, noun...)
 }
 
 // Entries returns a range of log entries in words: "entry 4", "entries 1 to 3".

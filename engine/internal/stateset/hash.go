@@ -5,6 +5,7 @@ import (
 	"hash/maphash"
 	"math/bits"
 	"reflect"
+	"sync"
 	"unsafe"
 )
 
@@ -22,11 +23,25 @@ type byteRange struct{ from, to uintptr }
 // NewHasher returns the hasher for states of type S.
 func NewHasher[S comparable]() Hasher[S] {
 	t := reflect.TypeFor[S]()
-	ranges, ok := appendByteRanges(t, 0, nil)
-	if !ok {
+	ranges := byteRangesOf(t)
+	if ranges == nil {
 		return Hasher[S]{seed: maphash.MakeSeed()}
 	}
 	return Hasher[S]{ranges: ranges, packed: len(ranges) == 1 && ranges[0] == byteRange{0, t.Size()}}
+}
+
+// knownRanges has the results of byteRangesOf. To find them takes longer than a small search.
+var knownRanges sync.Map
+
+// byteRangesOf returns the bytes that == compares in a value of type t. It returns nil unless t consists of integers
+// and booleans only. The caller must not modify the result.
+func byteRangesOf(t reflect.Type) []byteRange {
+	if known, ok := knownRanges.Load(t); ok {
+		return known.([]byteRange)
+	}
+	ranges, _ := appendByteRanges(t, 0, nil)
+	knownRanges.Store(t, ranges)
+	return ranges
 }
 
 // appendByteRanges appends to ranges the bytes that == compares in a value of type t, which begins

@@ -85,6 +85,16 @@ func (w *walker) successors(state engine.State, events []int) (all []move) {
 	return all
 }
 
+// firstSuccessor returns the move of the first of the events that can happen, and false if none can.
+func (w *walker) firstSuccessor(state engine.State, events []int) (first move, ok bool) {
+	w.quiet.Successors(state, events, func(event int, next engine.State) bool {
+		first = move{event, next}
+		ok = true
+		return false
+	})
+	return first, ok
+}
+
 // trailingFairMoves returns the fair moves at the end of the given steps, preceded by the last
 // unfair move or the initial state.
 func (w *walker) trailingFairMoves(steps []engine.Step) []move {
@@ -106,32 +116,31 @@ func (w *walker) trailingFairMoves(steps []engine.Step) []move {
 func (w *walker) extendFairly(path []move) (tail []move, stop Stop, loop int) {
 	for own := len(path); ; {
 		last := path[len(path)-1]
-		next := w.successors(last.state, w.order.After(last.event))
-		if len(next) == 0 {
+		next, ok := w.firstSuccessor(last.state, w.order.After(last.event))
+		if !ok {
 			return path[own:], AtRest, 0
 		}
-		loop = w.loopLength(path, next)
+		loop = w.loopLength(path)
 		if loop > 0 {
 			return path[own:], InLoop, loop
 		}
 		if len(path)-own == maxFairEvents {
 			return path[own:], AtLengthLimit, 0
 		}
-		path = append(path, next[0])
+		path = append(path, next)
 	}
 }
 
-// loopLength returns the length of the shortest fair loop at the end of path, or 0. enabled lists the fair moves that
-// are possible at the end of path. A loop is fair if each of those moves either happens in the loop, or is disabled
-// in some state of the loop.
-func (w *walker) loopLength(path, enabled []move) int {
+// loopLength returns the length of the shortest fair loop at the end of path, or 0. A loop is fair if each fair move
+// that is possible at the end of path either happens in the loop, or is disabled in some state of the loop.
+func (w *walker) loopLength(path []move) int {
 	last := len(path) - 1
 	end := path[last].state
 	earliest := slices.IndexFunc(path[:last], func(m move) bool { return m.state == end })
 	if earliest < 0 {
 		return 0
 	}
-	waiting := slices.Clone(enabled)
+	waiting := w.successors(end, w.order.After(path[last].event))
 	for n := last; n > earliest; n-- {
 		waiting = slices.DeleteFunc(waiting, func(m move) bool {
 			_, isEnabled := w.quiet.Next(path[n-1].state, m.event)

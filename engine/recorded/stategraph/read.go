@@ -108,13 +108,13 @@ func (r *reader) explain(err error) error {
 // splitWholeLines returns all whole lines of the buffer as one token, which is faster than a token
 // for each.
 func splitWholeLines(data []byte, atEOF bool) (advance int, token []byte, err error) {
-	n := bytes.LastIndexByte(data, '\n') + 1
-	if atEOF {
-		n = len(data)
+	if atEOF && len(data) > 0 {
+		return len(data), data, nil
 	}
-	if n == 0 {
+	if bytes.IndexByte(data, '\n') < 0 { // in a long line, this is many times faster than to look from the end
 		return 0, nil, nil
 	}
+	n := bytes.LastIndexByte(data, '\n') + 1
 	return n, data[:n], nil
 }
 

@@ -43,12 +43,15 @@ type SavedNotes struct {
 // ReadNotes finds the notes in a file that [WriteNotes] has written as a page, Markdown or Jira markup.
 func ReadNotes(content []byte) (SavedNotes, error) {
 	text, err := decodeText(content)
+	if err != nil || !strings.Contains(text, "Notes on ") { // much faster than the patterns
+		return SavedNotes{}, ErrNoNotes
+	}
 	start := savedNotesStart.FindStringSubmatch(strings.TrimPrefix(text, "\ufeff"))
-	if start == nil && strings.Contains(text, "Notes on ") && !IsSavedPage(content) {
+	if start == nil && !IsSavedPage(content) {
 		text = pastedNotes.FindString(text)
 		start = savedNotesStart.FindStringSubmatch(text)
 	}
-	if err != nil || start == nil {
+	if start == nil {
 		return SavedNotes{}, ErrNoNotes
 	}
 	all := savedNotesData.FindAllStringSubmatch(text, -1)

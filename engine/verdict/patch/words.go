@@ -105,10 +105,23 @@ func (r Result) Details() string {
 	if r.Standing == BugFixed && r.IsUnfinished {
 		all = append(all, "Other searches are unfinished or inconclusive.")
 	}
-	if r.Standing == BugFixed && slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.isOtherBugOfPatch }) {
-		all = append(all, "Another bug remains.")
+	if r.Standing == BugFixed {
+		all = append(all, r.nameOtherBug())
 	}
 	return sentences.Spell(r.Scenario, strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " "))
+}
+
+// nameOtherBug returns a sentence on the first other bug that remains with the patch, or "".
+func (r Result) nameOtherBug() string {
+	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.isOtherBugOfPatch })
+	if i < 0 {
+		return ""
+	}
+	name := r.Findings[i].Brief()
+	if row, hasRow := r.rowOf(r.Findings[i].Statement); hasRow {
+		name = row.Name
+	}
+	return sentences.Sentence("another bug remains: " + name)
 }
 
 // describeMention says whether the ticket tells of the regressions, if that is the same for all. Otherwise it returns "".

@@ -147,11 +147,16 @@ func TestVersionsOf17458RequireNoTerminationRightly(t *testing.T) {
 	}
 }
 
-// The patched OM can still throw the ticket's exception, for another reason. HDDS-16092 is the control.
+// With the patch of HDDS-16832, a follower can still stall because of a bug in Ratis. HDDS-16092 is the control.
 func TestVerdictNamesAnotherBug(t *testing.T) {
-	for id, want := range map[string]bool{"hdds-16832": true, "hdds-16092": false} {
-		if details := wordsOf(t, checkOf(t, id).Fragment(), "patch-details"); strings.Contains(details, "Another bug remains") != want {
-			t.Errorf("%s says %q, want another bug in it: %v", id, details, want)
+	for id, want := range map[string]string{"hdds-16832": "in Ratis, a follower can stall", "hdds-16092": ""} {
+		details := wordsOf(t, checkOf(t, id).Fragment(), "patch-details")
+		_, name, hasOtherBug := strings.Cut(details, "Another bug remains")
+		if hasOtherBug != (want != "") {
+			t.Errorf("%s says %q, want another bug in it: %t", id, details, want != "")
+		}
+		if !strings.Contains(name, want) {
+			t.Errorf("%s says %q, want it to name the other bug: %q", id, details, want)
 		}
 	}
 }

@@ -68,6 +68,14 @@ func TestShortSignNamesWhoLags(t *testing.T) {
 	}
 }
 
+// At step 12 the BCSID of d3 is false, but equal to that of d1.
+func TestShortSignOfAFalseClaimIsNoDivergence(t *testing.T) {
+	c := extendedRunOf(t, "hdds-16810?p=report").Replicas().At(12).Among("container-bcsid", []string{"d1", "d2", "d3"})
+	if got := c.ShortSign(); got != "✕ too high" {
+		t.Errorf("ShortSign = %q, want %q", got, "✕ too high")
+	}
+}
+
 func TestUnlikeCachesAreNotSaidToAgree(t *testing.T) {
 	run := extendedRunOf(t, "hdds-17458?p=control-together").Replicas()
 	for step, want := range map[int]bool{0: true, 17: false} {

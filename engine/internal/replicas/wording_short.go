@@ -19,7 +19,9 @@ func (c Column) ShortSign() string {
 	case Damaged:
 		return "damaged"
 	case Diverged:
-		return "✕ diverged"
+		if c.names != nil { // they claim too much
+			return "✕ too high"
+		}
 	}
 	return c.Sign()
 }

@@ -22,6 +22,10 @@ func TestLargeEveryControlLeads(t *testing.T) { testEveryControlLeads(t, otherCa
 
 func TestLargeCardsAgreeWithTheirPages(t *testing.T) { testCardsAgreeWithTheirPages(t, otherCases) }
 
+func TestLargeMainButtonLeadsFromEachCardToTheEnd(t *testing.T) {
+	testMainButtonLeadsFromEachCardToTheEnd(t, otherCases)
+}
+
 func TestLargeChapters(t *testing.T) { testChapters(t, otherCases) }
 
 func TestLargeApplyFromEveryKindOfRun(t *testing.T) { testApplyFromEveryKindOfRun(t, otherCases) }

@@ -74,16 +74,16 @@ func followMainButton(t *testing.T, link string) (links []string) {
 var bcsids = []string{"d1/container/bcsid", "d2/container/bcsid", "d3/container/bcsid"}
 
 func TestMainButtonLeadsFromEachCardToTheEnd(t *testing.T) {
+	testMainButtonLeadsFromEachCardToTheEnd(t, firstCase)
+}
+
+func testMainButtonLeadsFromEachCardToTheEnd(t *testing.T, cards portion) {
 	home := read(t, "/")
-	for _, c := range []struct {
+	for _, c := range casesOf(cards, []struct {
 		id    string
 		cells []string
 		want  []stop
 	}{
-		{"hdds-17458", []string{"om1/answer/4", "om2/answer/4"}, []stop{{"OK/CONTAINS_SNAPSHOT", "with-patch"}, {"OK/OK", "try-it"}}},
-		{"hdds-17579", []string{"om1/key/w1", "om2/key/w1"}, []stop{{"present/absent", "with-patch"}, {"present/present", "try-it"}}},
-		{"hdds-16832", []string{"a/applied", "b/applied", "c/applied"}, []stop{{"4/9/4", "with-patch"}, {"9/9/9", "try-it"}}},
-		{"hdds-16804", []string{"d1/task/reconcile/c1"}, []stop{{"lost t2", "with-patch"}, {"done", "try-it"}}},
 		{"hdds-16810", bcsids, []stop{
 			{"4/0/4", "with-patch"},
 			{"4/0/0", "other-run"},
@@ -91,7 +91,11 @@ func TestMainButtonLeadsFromEachCardToTheEnd(t *testing.T) {
 			{"4/2/2", "follow-up"},
 			{"4/4/4", "try-it"},
 		}},
-	} {
+		{"hdds-17458", []string{"om1/answer/4", "om2/answer/4"}, []stop{{"OK/CONTAINS_SNAPSHOT", "with-patch"}, {"OK/OK", "try-it"}}},
+		{"hdds-17579", []string{"om1/key/w1", "om2/key/w1"}, []stop{{"present/absent", "with-patch"}, {"present/present", "try-it"}}},
+		{"hdds-16832", []string{"a/applied", "b/applied", "c/applied"}, []stop{{"4/9/4", "with-patch"}, {"9/9/9", "try-it"}}},
+		{"hdds-16804", []string{"d1/task/reconcile/c1"}, []stop{{"lost t2", "with-patch"}, {"done", "try-it"}}},
+	}) {
 		card := mustFind(t, home, "article"+byID(c.id)+` a[href$="#watch"]`).attr("href")
 		var got []stop
 		for _, link := range followMainButton(t, strings.TrimSuffix(card, "#watch")) {

@@ -3,13 +3,18 @@
 package e2e_test
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"os"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/chromedp"
 
 	"interleave/e2e/sweep"
 	"interleave/engine"
@@ -238,6 +243,17 @@ func TestVoteOnAnOpenedGraph(t *testing.T) {
 	want(t, "whether the timeline shows the violation", isSeen(c.laptop, failureMarks), true)
 }
 
+// setPresenterCookie returns once the browser has stored the cookie. An assignment to document.cookie returns
+// earlier, so that a navigation can overtake it.
+func setPresenterCookie(tb *tab, classroom, secret string) {
+	tb.t.Helper()
+	tb.step("set the cookie of "+classroom, func(ctx context.Context) error {
+		cookie := network.SetCookieParams{Name: "presenter", Value: secret, URL: classroom, Path: "/room/" + path.Base(classroom)}
+		_, err := chromedp.Call(ctx, network.SetCookie, cookie)
+		return err
+	})
+}
+
 // Release 0.20 has stored three classes, each with an open vote. Their end was then moved far ahead.
 func TestStoredVoteCanBeRevealed(t *testing.T) {
 	t.Parallel()
@@ -275,8 +291,7 @@ func TestStoredVoteCanBeRevealed(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			classroom := base + "/room/" + c.code
 			teacher := newTab(t, scriptOn)
-			teacher.open(base + "/help")
-			eval[string](teacher, "document.cookie = "+quote("presenter="+c.secret+"; path=/room/"+c.code))
+			setPresenterCookie(teacher, classroom, c.secret)
 			openLive(teacher, classroom)
 			student := joinClass(t, classroom)
 			says(t, student, "#verdict", c.asks)

@@ -30,7 +30,7 @@ func NewHasher[S comparable]() Hasher[S] {
 	return Hasher[S]{ranges: ranges, packed: len(ranges) == 1 && ranges[0] == byteRange{0, t.Size()}}
 }
 
-// knownRanges has the results of byteRangesOf. To find them takes longer than a small search.
+// knownRanges caches the results of byteRangesOf, which every search would otherwise repeat.
 var knownRanges sync.Map
 
 // byteRangesOf returns the bytes that == compares in a value of type t. It returns nil unless t consists of integers

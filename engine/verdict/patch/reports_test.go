@@ -251,3 +251,16 @@ func TestRefutedPatchIsNotFixed(t *testing.T) {
 		}
 	}
 }
+
+// The summary stands above the list of findings, which names the stall in Ratis. The details stand alone.
+func TestSummaryLeavesAnotherBugToTheFindings(t *testing.T) {
+	const stall = "a follower can stall"
+	i := slices.IndexFunc(unverified(), func(s *engine.Scenario) bool { return s.ID == "hdds-16832" })
+	r := patch.Of(unverified()[i]).Judge(stored)
+	if !strings.Contains(r.Details(), stall) {
+		t.Errorf("the details are %q, want %q in them", r.Details(), stall)
+	}
+	if strings.Contains(r.Summary().Says, stall) {
+		t.Errorf("the summary is %q, want it without %q", r.Summary().Says, stall)
+	}
+}

@@ -84,8 +84,14 @@ func (r Row) describeRegression() string {
 	return clause + ": " + r.Name
 }
 
-// Details returns the sentences that follow the headline: on further regressions, and on the failures that remain.
+// Details returns the sentences that follow the headline: on further regressions, on the failures that remain, and
+// on another bug.
 func (r Result) Details() string {
+	return strings.TrimSpace(r.describeFailures() + " " + r.nameOtherBug())
+}
+
+// describeFailures returns the sentences on further regressions, and on the failures that remain.
+func (r Result) describeFailures() string {
 	var all []string
 	regressions := r.regressions()
 	for i, row := range regressions {
@@ -105,23 +111,20 @@ func (r Result) Details() string {
 	if r.Standing == BugFixed && r.IsUnfinished {
 		all = append(all, "Other searches are unfinished or inconclusive.")
 	}
-	if r.Standing == BugFixed {
-		all = append(all, r.nameOtherBug())
-	}
 	return sentences.Spell(r.Scenario, strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " "))
 }
 
-// nameOtherBug returns a sentence on the first other bug that remains with the patch, or "".
+// nameOtherBug returns a sentence on the first other bug that remains after the patch has fixed its own, or "".
 func (r Result) nameOtherBug() string {
 	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.isOtherBugOfPatch })
-	if i < 0 {
+	if i < 0 || r.Standing != BugFixed {
 		return ""
 	}
 	name := r.Findings[i].Brief()
 	if row, hasRow := r.rowOf(r.Findings[i].Statement); hasRow {
 		name = row.Name
 	}
-	return sentences.Sentence("another bug remains: " + name)
+	return sentences.Spell(r.Scenario, sentences.Sentence("another bug remains: "+name))
 }
 
 // describeMention says whether the ticket tells of the regressions, if that is the same for all. Otherwise it returns "".
@@ -157,10 +160,10 @@ func (r Result) countRemaining() string {
 	return says + " With default settings, " + strconv.Itoa(count[fix.Yes]) + " of them can happen."
 }
 
-// Summary returns the headline and its details.
+// Summary returns the headline and its details, to stand above the list of findings. It leaves other bugs to that list.
 func (r Result) Summary() fix.Sign {
 	sign := r.Headline()
-	sign.Says = strings.TrimSpace(sign.Says + " " + r.Details())
+	sign.Says = strings.TrimSpace(sign.Says + " " + r.describeFailures())
 	return sign
 }
 

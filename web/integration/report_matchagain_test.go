@@ -2,9 +2,13 @@ package integration
 
 import (
 	"maps"
+	"math/rand/v2"
 	"net/url"
+	"os"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 )
 
 // searchAgain sends the form under a result as a browser does, with changed fields and new files.
@@ -72,4 +76,52 @@ func TestSearchAgain(t *testing.T) {
 		}
 	}
 	wantText(t, "the form under a result", bug, `type="checkbox" name="add"`, `name="about"`)
+}
+
+// Search again quotes each line with the file and the number that it had at first, wherever the lines stand in their
+// files.
+func TestSearchAgainKeepsLineNumbers(t *testing.T) {
+	quotes := func(page string) (all []string) {
+		for _, line := range find(page, "p.line").each() {
+			all = append(all, line.text())
+		}
+		return all
+	}
+	random := rand.New(rand.NewPCG(1, 2))
+	for _, names := range [][]string{
+		{"om1.log", "om2.log"},
+		{"om1.log", "om1-audit.log", "om2.log", "om2-audit.log"},
+	} {
+		files := map[string]string{}
+		for _, name := range names {
+			log, err := os.ReadFile("../../engine/match/testdata/real/17458-report/" + name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var spread strings.Builder
+			for line := range strings.Lines(string(log)) {
+				spread.WriteString(strings.Repeat("\n", random.IntN(20)) + line)
+			}
+			files["file logs/my "+name] = spread.String()
+		}
+		page := searchAgain(t, "", nil, files)
+		want := quotes(page)
+		if len(want) == 0 {
+			t.Fatalf("the first search in %q quotes no line", names)
+		}
+		for again := range 2 {
+			page = searchAgain(t, page, nil, nil)
+			if diff := cmp.Diff(want, quotes(page)); diff != "" {
+				t.Errorf("search %d in %q quotes other lines (-first +again):\n%s", again+2, names, diff)
+			}
+		}
+	}
+}
+
+// A file that is added to the earlier lines changes none of their numbers.
+func TestAddedLogKeepsLineNumbers(t *testing.T) {
+	first := searchAgain(t, "", nil, map[string]string{"file om1.log": strings.Repeat("\n", 40) + snapshotLine})
+	later := map[string]string{"file-om1 b.log": "2026-03-01 13:00:00,000 INFO om.KeyManagerImpl: Nothing to do.\n"}
+	page := searchAgain(t, first, url.Values{"add": {"on"}}, later)
+	wantText(t, "the quoted lines", find(page, "ol[data-matched]").text(), "om1:41 ")
 }

@@ -28,6 +28,8 @@ type fileReader struct {
 	caption    string // the last line with text, if it was no entry
 	afterText  bool   // the line before had text
 	inBlock    bool   // the line is inside a code block of a ticket
+
+	nextLocation *location // of the next entry, in an excerpt
 }
 
 // namedThread is a thread, with the name in front of its lines.
@@ -79,7 +81,7 @@ func (f *fileReader) readText(text string) {
 		f.currentLog.Folded++
 		f.continueEntry(f.nameInPrefix(h.front), h.more)
 		return
-	case f.readHeading(text):
+	case f.readLocation(text), f.readHeading(text):
 		return
 	case dated && h.dates > f.dates:
 		odd := &f.odd
@@ -121,6 +123,8 @@ func (f *fileReader) parseEntry(text string) (h parsedLine, found, dated bool) {
 // addEntry counts the entry of a line for the log that it belongs to.
 func (f *fileReader) addEntry(h parsedLine, text string, line int) {
 	h.Line = line
+	h.was = f.nextLocation
+	f.nextLocation = nil
 	f.caption = ""
 	from := Origin{Heading: f.heading, Name: f.nameInPrefix(h.front + f.table.front)}
 	if from.Name == "" || f.Part != nil {

@@ -22,6 +22,8 @@ type Entry struct {
 	Class string // the logger's, without its package: RaftServer.Division
 	Text  string
 	Cause string // for a warning or an error: the first continuation line that names an exception
+
+	was *location // in an excerpt: where the entry was at first
 }
 
 // IsAudit reports whether the entry is of an audit log.
@@ -169,7 +171,7 @@ func (l *growingLog) addEntry(h parsedLine, keep bool) {
 	case e.At < l.last:
 		l.back++
 		if l.Odd.Back == 0 && l.last-e.At > 1000 {
-			l.Odd.Back = e.Line
+			l.Odd.Back = e.firstLocation().line
 			l.Odd.BackBy = l.last - e.At
 		}
 	case e.At > l.last:

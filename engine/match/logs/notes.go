@@ -46,7 +46,7 @@ func (l Log) Notes(component string) []string {
 	return all
 }
 
-// String returns the kept entries as a log. Two more lines say when it began and ended.
+// String returns the kept entries as a log, each with its location. Two more lines say when it began and ended.
 func (l Log) String() string {
 	var b strings.Builder
 	write := func(e Entry) {
@@ -65,6 +65,7 @@ func (l Log) String() string {
 		slices.SortStableFunc(entries, func(a, b Entry) int { return cmp.Compare(a.At, b.At) })
 	}
 	for _, e := range entries {
+		fmt.Fprintln(&b, e.firstLocation())
 		write(e)
 	}
 	write(Entry{At: l.Last, Level: Levels[l.Least], Class: class, Text: "ends"})

@@ -25,6 +25,7 @@ type testServer struct {
 	cancel  context.CancelFunc
 	done    chan struct{}
 	rest    string       // stdout after the first line
+	others  string       // what stop expects there
 	stderr  bytes.Buffer // to be read when it has ended
 	code    int
 }
@@ -75,9 +76,9 @@ func (s *testServer) stop(t *testing.T) {
 	t.Helper()
 	s.cancel()
 	<-s.done
-	if s.code != exitOK || s.rest != "" || s.stderr.Len() > 0 {
-		t.Errorf("the server ended with %d, printed %q after its first line and logged %q, want 0 and nothing in either",
-			s.code, s.rest, s.stderr.String())
+	if s.code != exitOK || s.rest != s.others || s.stderr.Len() > 0 {
+		t.Errorf("the server ended with %d, printed %q after its first line and logged %q, want 0, %q and no log",
+			s.code, s.rest, s.stderr.String(), s.others)
 	}
 }
 
@@ -141,6 +142,7 @@ func TestServe(t *testing.T) {
 
 func TestServeBase(t *testing.T) {
 	r := startServer(t, "serve", "--addr", "127.0.0.1:0", "--base", "https://example.org/class/viz")
+	r.others = "Others reach it at https://example.org/class/viz/\n"
 	if want := "Interleave is at http://" + r.host + "/class/viz/\n"; r.line != want {
 		t.Errorf("it printed %q, not %q", r.line, want)
 	}

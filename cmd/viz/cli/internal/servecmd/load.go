@@ -124,7 +124,8 @@ func startTempServer(p *app.Program, cmd *cobra.Command, manual func() web.Manua
 		manual:  manual,
 	}
 	go func() {
-		ended <- errors.Join(serve(ctx, p, o, app.NewLogger(cmd, slog.LevelWarn), func(address string) { ready <- address }), os.RemoveAll(dir))
+		err := serve(ctx, p, o, app.NewLogger(cmd, slog.LevelWarn), func(links pageLinks) { ready <- links.direct })
+		ended <- errors.Join(err, os.RemoveAll(dir))
 	}()
 	select {
 	case address = <-ready:

@@ -11,7 +11,6 @@ import (
 	"mime/multipart"
 	"net"
 	"net/http"
-	"net/netip"
 	"os"
 	"slices"
 	"strconv"
@@ -181,10 +180,10 @@ func runOpen(p *app.Program, cmd *cobra.Command, o serveOptions) error {
 		return err
 	}
 	show := func(link string) error {
-		link = withReachableHost(link)
-		p.Print(map[string]string{"link": link}, link+"\n")
+		links := variantsOf(link)
+		p.Print(map[string]string{"link": links.direct}, links.direct+"\n")
 		if o.open {
-			openBrowser(ctx, link, log)
+			openBrowser(ctx, links.forBrowser(), log)
 		}
 		return nil
 	}
@@ -203,38 +202,19 @@ func runOpen(p *app.Program, cmd *cobra.Command, o serveOptions) error {
 	if status != portFree {
 		host, _, _ := net.SplitHostPort(o.addr)
 		o.addr = net.JoinHostPort(host, "0")
+		o.isOnSparePort = true
 	}
-	return serve(ctx, p, o, log, func(address string) {
-		printServerURL(p, address)
-		if p.Base.URL == nil || status != portFree { // the proxy leads only to the port of --addr
-			return
-		}
-		if o.uploads != "on" && o.traces != nil {
+	return serve(ctx, p, o, log, func(links pageLinks) {
+		public := links.public
+		links.public = "" // standard output has only the server's own link
+		links.print(p)
+		switch {
+		case public != "":
+			cmd.PrintErrln("viz: The public link is " + public)
+		case p.Base.URL != nil && !o.isOnSparePort:
 			cmd.PrintErrln("viz: The file is private. For a public link at --base, add --files on.")
-			return
 		}
-		cmd.PrintErrln("viz: The public link is " + publicLink(p.Base, address))
 	})
-}
-
-// publicLink replaces the scheme and host of address, a URL that serve has announced, with those of base. The path
-// stays, because it already begins with the base's path.
-func publicLink(base app.BaseURL, address string) string {
-	_, path, _ := strings.Cut(strings.TrimPrefix(address, "http://"), "/")
-	return base.URL.Scheme + "://" + base.URL.Host + "/" + path
-}
-
-// withReachableHost replaces the host of a link if it stands for all interfaces, as that of --addr 0.0.0.0:8080 does.
-func withReachableHost(link string) string {
-	hostport, _, _ := strings.Cut(strings.TrimPrefix(link, "http://"), "/")
-	if strings.HasPrefix(hostport, ":") {
-		return withReachableHost("http://0.0.0.0" + strings.TrimPrefix(link, "http://"))
-	}
-	at, err := netip.ParseAddrPort(hostport)
-	if err != nil || !at.Addr().IsUnspecified() {
-		return link
-	}
-	return strings.Replace(link, hostport, addrForOtherMachines(net.TCPAddrFromAddrPort(at)), 1)
 }
 
 // portStatus tells what listens at an address.

@@ -43,6 +43,8 @@ type serveOptions struct {
 	verbose   bool
 	dev       bool
 
+	isOnSparePort bool // the port of --addr was taken, so the proxy of --base leads elsewhere
+
 	manual func() web.Manual // builds the reference of all commands
 }
 
@@ -76,7 +78,7 @@ func Serve(p *app.Program, manual func() web.Manual) *cobra.Command {
 			if o.verbose {
 				level = slog.LevelDebug
 			}
-			return serve(cmd.Context(), p, o, app.NewLogger(cmd, level), func(address string) { printServerURL(p, address) })
+			return serve(cmd.Context(), p, o, app.NewLogger(cmd, level), func(links pageLinks) { links.print(p) })
 		}),
 	}
 	flags := cmd.Flags()
@@ -112,13 +114,8 @@ func (o *serveOptions) addProxies(text string) error {
 	return nil
 }
 
-// printServerURL prints the URL of the running server.
-func printServerURL(p *app.Program, address string) {
-	p.Print(map[string]string{"address": address}, "Interleave is at "+address+"\n")
-}
-
-// serve runs a server until ctx ends. It calls the function ready with the address of the pages.
-func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger, ready func(address string)) error {
+// serve runs a server until ctx ends. It calls the function ready with the links to its first page.
+func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger, ready func(pageLinks)) error {
 	devRoot, err := o.devRoot()
 	if err != nil {
 		return err
@@ -173,14 +170,14 @@ func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger
 	if o.traces != nil {
 		path += o.traces.LinkSuffix
 	}
-	address := "http://" + addrForOtherMachines(listener.Addr()) + path
-	ready(address)
+	links := o.links(listener.Addr(), p.Base, path)
+	ready(links)
 	ctx, cancel := context.WithCancel(ctx)
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	defer cancel()
 	if o.open {
-		wg.Go(func() { openBrowser(ctx, address, log) })
+		wg.Go(func() { openBrowser(ctx, links.forBrowser(), log) })
 	}
 	var site siteHandler = first
 	if devRoot != "" {

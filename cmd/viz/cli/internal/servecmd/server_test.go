@@ -76,8 +76,8 @@ func TestPrintedLinkHasReachableHost(t *testing.T) {
 		"http://127.0.0.1:80/s/a?k=1": "http://127.0.0.1:80/s/a?k=1",
 		"https://viz.example/s/a":     "https://viz.example/s/a",
 	} {
-		if got := withReachableHost(link); got != want {
-			t.Errorf("withReachableHost(%q) = %q, want %q", link, got, want)
+		if got := variantsOf(link).direct; got != want {
+			t.Errorf("variantsOf(%q).direct = %q, want %q", link, got, want)
 		}
 	}
 }

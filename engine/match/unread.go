@@ -82,7 +82,7 @@ func (f failedFile) refusal() error {
 	switch {
 	case errors.Is(f.err, input.ErrHidden):
 		return fmt.Errorf("%s is not read, because %w: unpack the archive, and name the folder with the logs", title, f.err)
-	case f.isUnread():
+	case f.isUnread(), errors.Is(f.err, logs.ErrTooLong):
 		return fmt.Errorf("%s is not read: %w", title, f.err)
 	}
 	return fmt.Errorf("%s is no log: %w", title, f.err)

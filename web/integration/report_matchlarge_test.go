@@ -22,7 +22,7 @@ func TestLargeLogsNeedUploads(t *testing.T) {
 		{name: "2 MiB without uploads", uploads: web.UploadsOff, log: large, status: http.StatusRequestEntityTooLarge, says: "more than 1 MiB"},
 		{
 			name: "too many known lines", uploads: web.UploadsOn, log: strings.Repeat(snapshotLine, 25_001),
-			status: http.StatusBadRequest, says: "more than 25000 lines that the model knows",
+			status: http.StatusBadRequest, says: "om1.log is not read: with it, the logs have more than 25000 lines that the model knows",
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -32,4 +32,21 @@ func TestLargeLogsNeedUploads(t *testing.T) {
 			wantText(t, "the page", body(t, r), c.says)
 		})
 	}
+}
+
+// The form states the limit of pasted text, and so does the refusal of more.
+func TestLimitOfPastedLogs(t *testing.T) {
+	site := start(t, web.Config{Scenarios: listed(), Uploads: web.UploadsOn})
+	const path = "/s/hdds-17458/match"
+	const limit = "10 MiB"
+	wantText(t, "the form", body(t, get(site, path)), limit)
+	idle := "2026-03-01 12:00:02,000 INFO om.KeyManagerImpl: " + strings.Repeat("x", 1000) + "\r\n"
+	paste := func(size int) *http.Response {
+		text := snapshotLine + strings.Repeat(idle, size/len(idle))
+		return giveLogs(t, site, path, map[string]string{"skew": "1", "setup": "shipped", "text-om1": text}, nil)
+	}
+	wantStatus(t, "10 MiB of text", paste(10<<20).StatusCode, http.StatusOK)
+	refused := paste(12 << 20)
+	wantStatus(t, "12 MiB of text", refused.StatusCode, http.StatusRequestEntityTooLarge)
+	wantText(t, "the refusal", find(body(t, refused), "[role=alert]").text(), limit)
 }

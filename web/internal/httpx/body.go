@@ -28,8 +28,8 @@ const (
 	maxUploadsPerHost = 8
 )
 
-// ErrStalled is the error of ParseUpload when too few bytes arrive.
-var ErrStalled = NewError(http.StatusRequestTimeout, "The upload has stalled", "Almost nothing has arrived for 15 seconds: check the connection, and send the file again.")
+// errStalled is the error of ParseUpload when too few bytes arrive.
+var errStalled = NewError(http.StatusRequestTimeout, "The upload has stalled", "Almost nothing has arrived for 15 seconds: check the connection, and send the file again.")
 
 // setWriteTimeout replaces the server's write timeout for one response. It does nothing for a
 // writer without deadlines, such as a Recorder.
@@ -37,25 +37,23 @@ func setWriteTimeout(w http.ResponseWriter, d time.Duration) {
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(d))
 }
 
-// ParseUpload parses a form of at most limit bytes, however long it takes to arrive. Files beyond
-// inMemory bytes go to temporary files, which the caller must remove.
-func ParseUpload(w http.ResponseWriter, r *http.Request, limit, inMemory int64) error {
+// ParseUpload parses a form of at most limit bytes, however long it takes to arrive. It puts the fields into r.Form,
+// and keeps inMemory bytes of the files in memory. Close the upload afterwards, also after an error.
+func ParseUpload(w http.ResponseWriter, r *http.Request, limit, inMemory int64) (*Upload, error) {
+	upload := &Upload{fileMemory: inMemory, textMemory: MaxPastedText + inMemory}
 	if r.ContentLength > limit {
-		return &http.MaxBytesError{Limit: limit}
+		return upload, &http.MaxBytesError{Limit: limit}
 	}
 	r.Body = http.MaxBytesReader(w, &progressReader{ReadCloser: r.Body, w: w}, limit)
-	err := r.ParseMultipartForm(inMemory)
-	if err == nil || errors.Is(err, http.ErrNotMultipart) {
-		// The server notices that a client has left only after the end of its body.
-		if _, rest := io.Copy(io.Discard, r.Body); rest != nil {
-			err = rest
-		}
+	err := upload.readForm(r)
+	if err == nil {
+		_, err = io.Copy(io.Discard, r.Body) // the server notices that a client has left only after the end of its body
 	}
 	setWriteTimeout(w, catalog.MaxWait+catalog.MaxWork+responseTimeout)
 	if errors.Is(err, os.ErrDeadlineExceeded) {
-		return ErrStalled
+		return upload, errStalled
 	}
-	return err
+	return upload, err
 }
 
 // TempFileError logs why [ParseUpload] could not write a temporary file, and returns the page for that.

@@ -96,7 +96,8 @@ func (e *Env) sendBody(w http.ResponseWriter, r *http.Request, file *File) {
 	}
 }
 
-// minSentBytes is how much of a response must leave within each responseTimeout.
+// minSentBytes is how much of a response must leave within each responseTimeout. The reader of a large file must be
+// quicker than that: Linux wakes a writer only once a third of its buffer is free, and the buffer grows to 4 MiB.
 const minSentBytes = 32 << 10
 
 // A pacedWriter moves the write deadline of a connection while bytes leave.

@@ -21,12 +21,17 @@ import (
 
 // Limits of the logs that are matched for a page. A visitor who may upload files may send as much as to open a file.
 const (
-	smallLogsBytes = 1 << 20  // of all logs of any other visitor, packed or not
-	smallTextBytes = 64 << 20 // of the text in one of those
-	maxKnownLines  = 25_000   // only they stay in memory, where they take about 100 MiB
-	matchTimeout   = 10 * time.Second
-	maxSkew        = 86400 // seconds
+	smallLogsBytes = 1 << 20          // of all logs of any other visitor, packed or not
+	smallTextBytes = 64 << 20         // of the text in one of those
+	largeTextBytes = 1 << 30          // of the text in a file or an archive of a visitor who may upload
+	maxKnownLines  = 25_000           // only they stay in memory, where they take about 100 MiB
+	matchTimeout   = 10 * time.Second // for the search
+	maxSkew        = 86400            // seconds
 )
+
+// readTimeout frees the slot of a visitor whose logs are still being read. The time that reading takes depends on the
+// server's load, so only the limits above are reasons to refuse logs.
+const readTimeout = time.Minute
 
 var matchLimits = match.Limits{States: 60_000, Places: 250_000}
 
@@ -61,6 +66,7 @@ func (h *MatchHandler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 	v.Script = h.Path(h.Assets().Path("matched.js"))
 	v.DropScript = h.Path(h.Assets().Path("drop.js"))
 	v.MaxSize, v.Limit = h.logsLimit(r)
+	v.MaxText = min(httpx.MaxPastedText, v.Limit.bytes)
 	status := http.StatusOK
 	if r.Method == http.MethodPost {
 		status = h.fillResult(w, r, &v)
@@ -76,7 +82,7 @@ func (h *MatchHandler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 func (h *MatchHandler) logsLimit(r *http.Request) (string, sizeLimit) {
 	const refusal = "These logs are more than %s; cut out the time that matters, or use viz match on the command line."
 	if h.AcceptsFiles(r) {
-		size := fmt.Sprintf("%d MiB together, or %d MiB in one file", maxFilesForm>>20, recorded.MaxText>>20)
+		size := fmt.Sprintf("%d MiB in one file, or %d MiB together", recorded.MaxText>>20, maxFilesForm>>20)
 		return size, sizeLimit{maxFilesForm, fmt.Sprintf(refusal, size)}
 	}
 	size := fmt.Sprintf("%d MiB together", smallLogsBytes>>20)
@@ -85,9 +91,9 @@ func (h *MatchHandler) logsLimit(r *http.Request) (string, sizeLimit) {
 
 // fillResult adds to v the run that fits the posted logs, or what is wrong with the form.
 func (h *MatchHandler) fillResult(w http.ResponseWriter, r *http.Request, v *matchView) (status int) {
-	done, err := h.uploads.receiveForm(w, r, v.Limit)
+	files, done, err := h.uploads.receiveForm(w, r, v.Limit)
 	defer done()
-	if err == nil && r.MultipartForm == nil {
+	if err == nil && files == nil {
 		err = errUnreadableForm
 	}
 	if err != nil {
@@ -98,12 +104,12 @@ func (h *MatchHandler) fillResult(w http.ResponseWriter, r *http.Request, v *mat
 	}
 	v.Form = r.Form
 	v.Earlier = fieldsOfKind(r.Form, earlierField) // for the form after a refusal
-	hasFiles := len(r.MultipartForm.File) > 0
+	hasFiles := len(files) > 0
 	hasNewLogs := hasFiles || len(fieldsOfKind(r.Form, "text")) > 0
 	if hasNewLogs && !r.Form.Has(addsField) {
 		forgetEarlierSearch(r.Form)
 	}
-	v.Result, err = h.matchLogs(r, v.Scenario)
+	v.Result, err = h.matchLogs(r, files, v.Scenario)
 	if v.Result != nil {
 		v.Earlier = linesToCarry(r.Form, hasFiles, v.Result)
 	}
@@ -119,9 +125,9 @@ func (h *MatchHandler) fillResult(w http.ResponseWriter, r *http.Request, v *mat
 	default:
 		status = http.StatusBadRequest
 	}
-	v.Problem = refusalSentence(err.Error(), r.MultipartForm)
+	v.Problem = refusalSentence(err.Error(), files.all())
 	if advice, ok := errors.AsType[*match.AdviceError](err); ok {
-		v.Problem = refusalSentence(advice.Problem, r.MultipartForm) + " Give each file under “One log for each component”."
+		v.Problem = refusalSentence(advice.Problem, files.all()) + " Give each file under “One log for each component”."
 		v.Unfolded = ownersDetailsID
 	}
 	return status
@@ -129,13 +135,13 @@ func (h *MatchHandler) fillResult(w http.ResponseWriter, r *http.Request, v *mat
 
 // matchLogs reads the form and searches. The page's script only asks whether the logs are refused, so for its request
 // there is no search and no result.
-func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchResult, error) {
-	skew, err := strconv.ParseFloat(r.FormValue("skew"), 64)
+func (h *MatchHandler) matchLogs(r *http.Request, files formFiles, sc *engine.Scenario) (*matchResult, error) {
+	skew, err := strconv.ParseFloat(r.Form.Get("skew"), 64)
 	if err != nil || !(skew >= 0 && skew <= maxSkew) {
 		return nil, fmt.Errorf("the clocks differ by a number of seconds from 0 to %d", maxSkew)
 	}
 	setups := match.Setups(sc)
-	if name := r.FormValue("setup"); name != "" {
+	if name := r.Form.Get("setup"); name != "" {
 		u, ok := sc.Named(name)
 		if !ok {
 			return nil, fmt.Errorf("%s has no setup %s: choose one of the list", sc.ID, quote.Input(name))
@@ -148,17 +154,15 @@ func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchRe
 		return nil, err
 	}
 	defer leave()
-	began := time.Now()
-	reading, stopReading := context.WithTimeout(r.Context(), timeout*7/10) // the search needs the rest
+	reading, stopReading := context.WithTimeout(r.Context(), readTimeout)
 	defer stopReading()
-	lines, unused, err := h.readLines(r.WithContext(reading), sc, int64(math.Round(skew*1000)))
-	if errors.Is(err, context.DeadlineExceeded) {
-		return nil, errors.New("these logs take too long to read here: cut out the time that matters, or use viz match on the command line")
+	lines, unused, err := h.readLines(r.WithContext(reading), files, sc, int64(math.Round(skew*1000)))
+	if reading.Err() != nil { // whatever the reader made of it, the logs are not at fault
+		return nil, errBusy
 	}
 	if err != nil {
 		return nil, err
 	}
-	readingTime := time.Since(began)
 	if isFromScript(r) {
 		return nil, nil
 	}
@@ -166,7 +170,7 @@ func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchRe
 	defer cancel()
 	searching, stopSearch := context.WithCancel(ctx)
 	defer stopSearch()
-	turn := h.queue.awaitTurn(timeout*4/5-readingTime, stopSearch)
+	turn := h.queue.awaitTurn(timeout*4/5, stopSearch)
 	defer turn.leave()
 	lines.Yield = turn.yield
 	found := &matchResult{Lines: lines, Found: lines.Best(searching, setups, matchLimits), Setups: len(setups), Unused: unused}

@@ -5,22 +5,22 @@ import (
 	"crypto/sha256"
 	"errors"
 	"io"
-	"mime/multipart"
 	"net/http"
 	"slices"
 	"strings"
 
 	"interleave/engine"
 	"interleave/engine/match"
+	"interleave/web/internal/httpx"
 )
 
 // readLines returns the lines of the form's logs, whose clocks may differ by skew milliseconds. Text that is pasted
 // beside a file counts only if the reader adds the file to it, or if the logs are refused without it. Otherwise unused
 // has a sentence for each such text.
-func (h *MatchHandler) readLines(r *http.Request, sc *engine.Scenario, skew int64) (lines *match.Lines, unused []string, err error) {
+func (h *MatchHandler) readLines(r *http.Request, files formFiles, sc *engine.Scenario, skew int64) (lines *match.Lines, unused []string, err error) {
 	about := slices.DeleteFunc(r.Form["about"], func(name string) bool { return name == "" })
 	read := func(usesAllTexts bool) (*match.Lines, []string, error) {
-		logs, unused, err := h.readLogs(r, sc, usesAllTexts)
+		logs, unused, err := h.readLogs(r, files, sc, usesAllTexts)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -36,10 +36,15 @@ func (h *MatchHandler) readLines(r *http.Request, sc *engine.Scenario, skew int6
 
 // readLogs reads the logs of the form. Unless usesAllTexts is set, it leaves out the text of each field that also has
 // a file, and says so in unused.
-func (h *MatchHandler) readLogs(r *http.Request, sc *engine.Scenario, usesAllTexts bool) (all *match.Collection, unused []string, err error) {
+func (h *MatchHandler) readLogs(
+	r *http.Request,
+	files formFiles,
+	sc *engine.Scenario,
+	usesAllTexts bool,
+) (all *match.Collection, unused []string, err error) {
 	textBytes := int64(smallTextBytes)
 	if h.AcceptsFiles(r) {
-		textBytes = 0 // only the time limits it
+		textBytes = largeTextBytes
 	}
 	all, err = match.Collect(sc, textBytes)
 	if err != nil {
@@ -60,16 +65,16 @@ func (h *MatchHandler) readLogs(r *http.Request, sc *engine.Scenario, usesAllTex
 			given = true
 		}
 		hasFile := false
-		for _, head := range r.MultipartForm.File[fieldOf("file", component)] {
-			if head.Size == 0 && component != "" { // in the field for all logs, even an empty file counts: its name gives a node
+		for _, file := range files[fieldOf("file", component)] {
+			if file.Size == 0 && component != "" { // in the field for all logs, even an empty file counts: its name gives a node
 				continue
 			}
-			if err := addUploadedLog(r.Context(), all, component, head, owned); err != nil {
+			if err := addUploadedLog(r.Context(), all, component, file, owned); err != nil {
 				return nil, nil, err
 			}
 			hasFile = true
 		}
-		text := r.FormValue(fieldOf("text", component))
+		text := r.Form.Get(fieldOf("text", component))
 		given = given || hasFile || text != ""
 		if text == "" || hasFile && strings.TrimSpace(text) == "" {
 			continue
@@ -95,36 +100,29 @@ type uploadedLog struct {
 	sum  [sha256.Size]byte
 }
 
-// addUploadedLog adds an uploaded file to all, under its path in the folder that the visitor chose. The path serves
-// only as a name. component is "" for the field for all logs; there a file is skipped if a component's field already
-// had it.
+// addUploadedLog adds an uploaded file to all, under its path in the folder that the visitor chose. component is ""
+// for the field for all logs; there a file is skipped if a component's field already had it.
 func addUploadedLog(
 	ctx context.Context,
 	all *match.Collection,
 	component string,
-	head *multipart.FileHeader,
+	file *httpx.FormFile,
 	owned map[uploadedLog]bool,
 ) error {
-	file, err := head.Open()
-	if err != nil {
-		return err
-	}
-	defer file.Close()
 	if component != "" || len(owned) > 0 {
 		sum := sha256.New()
-		if _, err := io.Copy(sum, io.NewSectionReader(file, 0, head.Size)); err != nil {
+		if _, err := io.Copy(sum, file.Open()); err != nil {
 			return err
 		}
-		key := uploadedLog{head.Filename, [sha256.Size]byte(sum.Sum(nil))}
+		key := uploadedLog{file.Name, [sha256.Size]byte(sum.Sum(nil))}
 		if component != "" {
 			owned[key] = true
 		} else if owned[key] {
 			return nil
 		}
 	}
-	name := pathOf(head)
-	if component == "" || strings.Contains(name, "/") {
-		return all.Offer(ctx, name, component, file)
+	if component == "" || strings.Contains(file.Path, "/") {
+		return all.Offer(ctx, file.Path, component, file.Open())
 	}
-	return all.Add(ctx, name, component, file)
+	return all.Add(ctx, file.Path, component, file.Open())
 }

@@ -15,7 +15,7 @@ const (
 	maxWait     = 12 * time.Second // for a slot among them
 )
 
-var errBusy = errors.New("too many logs are being matched right now: try again in ten seconds")
+var errBusy = errors.New("this server has no time for the logs right now: try again in ten seconds, or use viz match on the command line")
 
 // matchQueue lets several searches take turns, so a short one does not wait for a long one.
 type matchQueue struct {

@@ -21,6 +21,7 @@ type matchView struct {
 	Form       url.Values // fields of the form; nil: nothing was given
 	Earlier    url.Values // the hidden fields with the lines of the earlier search
 	MaxSize    string     // size of all logs together
+	MaxText    int64      // bytes of pasted text
 	Problem    string     // what is wrong with what was given
 	Unfolded   string     // ID of the details that the problem refers to; empty: none
 	Limit      sizeLimit

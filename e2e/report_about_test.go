@@ -17,7 +17,7 @@ func TestAbout(t *testing.T) {
 		tb.click("#hdds-17458 a")
 		tb.click(".sections a[href*='/about']")
 		tb.wait("#verdict")
-		says(t, tb, "main", "A deleted bucket comes back", "When does it happen?", "fixes the ticket’s bug", "Added or made worse")
+		says(t, tb, "main", "A deleted bucket comes back", "When does it happen?", "fixes the ticket’s bug", "What it fixes and leaves")
 		awaitText(tb, "#claims>summary", "44 confirmed")
 		if visible(tb, ".ledger") {
 			t.Error("the claims are open")

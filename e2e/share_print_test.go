@@ -71,6 +71,9 @@ func TestPrint(t *testing.T) {
 		tb := tb.of(t)
 		tb.open(base + "/s/hdds-17458/check")
 		tb.onPaper("searched")
+		tb.see("print", "prefers-color-scheme", "light")
+		defer tb.see("", "prefers-color-scheme", "light")
+		want(t, "whether the rows' statements are printed", eval[bool](tb, `document.querySelector("#printed-evidence dd").checkVisibility()`), true)
 	})
 	t.Run("widest grid", func(t *testing.T) {
 		tb := tb.of(t)

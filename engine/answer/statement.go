@@ -129,6 +129,13 @@ func (s Statement) IsAboutFailure() bool {
 // IsFurtherCase reports whether the statement only adds a case to an earlier one, so that summaries leave it out.
 func (s Statement) IsFurtherCase() bool { return s.Value("short") == "-" }
 
+// IsPartlyReal reports whether the real system has shown only a part of the statement. Files of release 0.23 say so with
+// one of two phrases, and have no line "partly".
+func (s Statement) IsPartlyReal() bool {
+	words := s.Says + " " + s.Value("short")
+	return s.Has("partly") || strings.Contains(words, "model only") || strings.Contains(words, "only in the model")
+}
+
 // Short returns the author's words for a summary, or else the whole statement.
 func (s Statement) Short() string {
 	if s.IsFurtherCase() {

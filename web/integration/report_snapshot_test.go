@@ -61,7 +61,7 @@ func testSearchTakesNoVerdictFromOthers(t *testing.T, p portion) {
 				before := mustFind(t, body(t, get(h, at+"?v="+c.setup)), verdictParts).markup()
 				report := func() string {
 					page := body(t, get(h, "/s/"+s.ID+"/about"))
-					return find(page, "header.opening").markup() + section(page, "answer") + section(page, "evidence")
+					return find(page, "header.opening").markup() + section(page, "evidence")
 				}
 				reported := report()
 				isHeld.Store(true) // the first page has waited for the verdicts on the ticket's run

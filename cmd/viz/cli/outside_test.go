@@ -41,12 +41,12 @@ func TestNothingOfOzone(t *testing.T) {
 			"https://github.com/etcd-io/etcd/issues/13766",
 			"source of etcd",
 			"backend.go#L400",
-			"in etcd's pull request 14685",
 		},
 		"/s/etcd-13766/walk/commit": {"In the code: consistentIndex."},
 		"/s/etcd-13766/walk":        {"The write-ahead log"},
-		"/s/etcd-13766/check":       nil, "/s/etcd-13766/match": {"knows no log lines"},
-		"/s/draft-0?p=report": {"a crash empties it"}, "/s/draft-0/about": nil, "/s/draft-0/check": nil,
+		"/s/etcd-13766/check":       {"in etcd's pull request 14685"},
+		"/s/etcd-13766/match":       {"knows no log lines"},
+		"/s/draft-0?p=report":       {"a crash empties it"}, "/s/draft-0/about": nil, "/s/draft-0/check": nil,
 	}
 	for _, f := range export.Formats() {
 		pages["/s/etcd-13766/export?p=report&format="+f.Name] = []string{"m2"}

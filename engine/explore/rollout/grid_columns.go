@@ -60,7 +60,7 @@ func (p *Plan) addColumn(column Column) {
 }
 
 // newFollowUpColumn returns the column of a follow-up. ok is false for another statement, and for a follow-up with a
-// mistake, which the Report shows.
+// mistake, which Check shows.
 func newFollowUpColumn(patched engine.Setup, statement answer.Statement) (column Column, ok bool) {
 	if statement.Topic != answer.FollowUp {
 		return column, false

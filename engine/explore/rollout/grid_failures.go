@@ -209,7 +209,7 @@ func SetupsOf(s *engine.Scenario, statement answer.Statement) []engine.Setup {
 	return parseSetups(s, texts)
 }
 
-// parseSetups skips a text with a mistake, which the Report shows.
+// parseSetups skips a text with a mistake, which Check shows.
 func parseSetups(s *engine.Scenario, texts []string) (all []engine.Setup) {
 	for _, text := range texts {
 		if setup, err := s.Setup(text); err == nil {

@@ -5,7 +5,8 @@
 // A report's answer.txt only says what to search and to replay: see package [interleave/engine/answer]. Begin with [Of].
 // Then each of these methods adds to the one before, and costs more:
 //
-//   - [Plan.Judge] compares the patch with the unpatched version.
+//   - [Plan.JudgeRows] compares the patch with the unpatched version.
+//   - [Plan.Judge] adds the findings, with their evidence.
 //   - [Plan.Compare] adds the follow-ups and the other fixes, and a run for each failure.
 //   - [Plan.Points] checks the evidence for each statement of the author.
 //

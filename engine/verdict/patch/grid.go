@@ -56,7 +56,7 @@ func (p *Plan) Compare(found fix.Found) Grid {
 	}
 	g.addNotes(p.Table.Grid.Notes)
 	p.addClosers(g)
-	if j.isFinal() && p.result.Load() != nil {
+	if j.isFinal() && g.isFinal {
 		p.grid.Store(&g)
 	}
 	return g

@@ -103,6 +103,17 @@ func (g Group) ID() string {
 	return effectWords[g.Effect].id + [...]string{"-stated", "-unstated", ""}[g.Mention]
 }
 
+// GroupIDs returns the ID of every group that can exist.
+func GroupIDs() (all []string) {
+	for effect := range Effect(len(effectWords)) {
+		all = append(all, Group{effect, Unclassified}.ID())
+		if effect == Regression || effect == Left {
+			all = append(all, Group{effect, InTicket}.ID(), Group{effect, NotInTicket}.ID())
+		}
+	}
+	return all
+}
+
 func (g Group) compare(other Group) int {
 	return cmp.Or(cmp.Compare(g.Effect, other.Effect), cmp.Compare(g.Mention, other.Mention))
 }

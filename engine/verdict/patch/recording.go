@@ -17,6 +17,8 @@ type RealRun struct {
 	Build    string
 	Steps    int    // how many steps of the point's run it took
 	Citation string // the recording and the values that were read; empty for a listed preset
+
+	isStalled bool // the recording still waits for the goal of the point's property, which its control reaches
 }
 
 // useRecording replaces a point's run with the recording that it cites. It returns an error unless the recording has
@@ -59,7 +61,7 @@ func (p *Plan) useRecording(r *replayedPoint) error {
 		run.Preset = r.Run.Preset // this gives a shorter link, and gives the run its title
 	}
 	r.Run = run
-	r.Real = RealRun{Build: build, Steps: len(run.Schedule), Citation: citation}
+	r.Real = RealRun{Build: build, Steps: len(run.Schedule), Citation: citation, isStalled: isStalled}
 	return nil
 }
 

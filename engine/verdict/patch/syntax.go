@@ -15,7 +15,7 @@ import (
 // pointKeys are the words with which an indented line of a point can begin.
 var pointKeys = []string{
 	"kind", "preset", "set", "then", "search", "rule", "unlike", "cell", "step", "claim", "headline", "short", "row", "if", "note",
-	"needs", "recorded", "control", "outside", "evidence", "new", "old", "default",
+	"needs", "recorded", "control", "partly", "outside", "evidence", "new", "old", "default",
 }
 
 // checkSyntax returns the first mistake in the text of a point, or nil.
@@ -30,6 +30,8 @@ func checkSyntax(s *engine.Scenario, point answer.Statement) error {
 	switch {
 	case point.Has("if"), point.Has("note"):
 		return errors.New("if and note take words, on the same line")
+	case point.Value("partly") != "":
+		return errors.New("partly takes no value: say in the point's words which part only the model has shown")
 	case point.Value("default") != "":
 		return errors.New("default takes no value: write needs if the default settings lack the failure")
 	}

@@ -54,7 +54,7 @@ func (h *Handler) withPatchLine(c reportCard) reportCard {
 		return c
 	}
 	h.Failures.Contain(c.Scenario, func() {
-		if result := patch.Of(c.Scenario).Judge(h.searched); result.HasPatch() {
+		if result := patch.Of(c.Scenario).JudgeRows(h.searched); result.HasPatch() {
 			c.patch = result.CardLine()
 		}
 	})

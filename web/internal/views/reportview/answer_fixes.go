@@ -192,6 +192,7 @@ func hasClosers(g patch.Grid) bool {
 // The words of the table of failures.
 const (
 	failureColumn     = "Failure, in the model"
+	evidenceColumn    = "Evidence"
 	closerColumn      = "What closes it"
 	noCloser          = "No modelled follow-up"
 	followUpsTitle    = "Follow-ups"

@@ -1,9 +1,6 @@
 package reportview
 
 import (
-	"slices"
-
-	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/report/fix"
 )
@@ -15,22 +12,11 @@ const latentDefect = "latent defect"
 // onlyLatentDefect is the headline of a case in which all violated properties are about causes.
 var onlyLatentDefect = fix.Sign{Mark: "▲", Tone: fix.Warning, Says: "Only a latent defect was found in this case."}
 
-// isCause reports whether a property describes a cause, and not a failure.
-func (v checkView) isCause(setup engine.Setup, property string) (is bool) {
-	sc := setup.Scenario()
-	if sc.Ending == nil {
-		return false
-	}
-	marksCause := func(r engine.RuleEnding) bool { return r.Name == property && r.IsCause }
-	v.containFailure(func() { is = slices.ContainsFunc(sc.Ending(setup).Rules, marksCause) })
-	return is
-}
-
 // failuresIn returns the answers for the required properties that a result of the page's setup violates, except for
 // those about a cause.
 func (v checkView) failuresIn(r explore.Result) (all []explore.Answer) {
 	for _, a := range r.Answers {
-		if a.Failed() && !a.Optional && !v.isCause(v.Setup, a.Name) {
+		if a.Failed() && !a.Optional && !v.judgeAnswer(v.Setup, a).IsLatent {
 			all = append(all, a)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/explore"
 	"interleave/engine/explore/results"
+	"interleave/engine/report/checktable"
 	"interleave/engine/report/fix"
 	"interleave/engine/verdict"
 	"interleave/engine/verdict/patch"
@@ -25,7 +26,8 @@ type earlierFailure struct {
 
 func earlierFailures(setup engine.Setup) (rows []earlierFailure) {
 	stored := results.Read(setup.Scenario())
-	declared := fix.FailuresElsewhere(setup, func(other engine.Setup) (explore.Result, bool) {
+	table := verdict.TableOf(setup.Scenario())
+	declared := table.ViolationsElsewhere(setup, func(other engine.Setup) (explore.Result, bool) {
 		r, ok := stored[other]
 		return r, ok
 	})
@@ -33,13 +35,13 @@ func earlierFailures(setup engine.Setup) (rows []earlierFailure) {
 		if verdict.OfProperty(f.Setup, f.Answer).IsOpen() { // it only waits, or reaches a bound
 			continue
 		}
-		rows = append(rows, earlierFailure{setupFlag(f.Setup), f.Answer.Name, f.Settings})
+		rows = append(rows, earlierFailure{setupFlag(f.Setup), f.Answer.Name, fix.Settings(f.Setup, setup)})
 	}
 	// The table of the Check page also has setups that the report does not declare. If the model panics in such a
 	// setup, that must not change the exit status of this check. The user sees the panic when checking that setup.
 	_ = engine.Contain(func() {
-		for _, f := range verdict.TableOf(setup.Scenario()).OtherFailures(setup, results.FindInTable) {
-			if other := f.Run.Setup; !slices.ContainsFunc(declared, func(d fix.Failure) bool { return d.Setup == other }) {
+		for _, f := range table.OtherFailures(setup, results.FindInTable) {
+			if other := f.Run.Setup; !slices.ContainsFunc(declared, func(d checktable.Violation) bool { return d.Setup == other }) {
 				rows = append(rows, earlierFailure{setupFlag(other), f.Property, fix.Settings(other, setup)})
 			}
 		}

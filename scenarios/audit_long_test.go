@@ -28,7 +28,7 @@ var audits = map[string]struct {
 		[]string{"stall=on", "pause=on", "cut=on", "crash=on", "terms=3"},
 		map[string][]string{
 			"fresh-allow-follower": {"limit", "limit-single"},
-			"fresh-follower":       {"limit-follower", "limit-single"},
+			"fresh-follower":       {"limit-follower", "limit-election"},
 			"fresh-leader-only":    {"limit-terms"},
 			"fresh-local-lease":    {"limit-lease"},
 			"fresh-no-hint":        {"limit-no-hint"},

@@ -28,6 +28,7 @@ func hdds17579Report() *report {
 			"bound":                    prefilled,
 			"surviving-run":            services,
 			"surviving-run-no-backlog": services,
+			"limit-election":           "a single OM elects itself as it starts, before the driver can send a read",
 			"limit-terms":              "the driver has no partition, so an old leader learns of the new term",
 		},
 		standIns:         []standIn{{"limit", "limit-early", early}, {"linearizable-laf", "laf-early", early}},

@@ -56,7 +56,7 @@ func TestEachFailureWithThePatchHasItsFollowUp(t *testing.T) {
 			"linearizable": refuse, "linearizable-laf": refuse, "limit": refuse, "limit-single": refuse,
 			"limit-lease": noLease, "limit-no-hint": noLease,
 			"follower-read": inOrder, "limit-follower": inOrder, "limit-terms": inOrder,
-			"surviving-run": none, "stuck": none,
+			"surviving-run": none, "stuck": none, "limit-election": none,
 		},
 		"hdds-16832": {"limit-already": none, "limit-waiting": none},
 		"hdds-16804": {"limit": none},

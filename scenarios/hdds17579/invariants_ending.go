@@ -102,6 +102,12 @@ func (n narrator) findPatchGap(at engine.Moment) patchGap {
 	return noGap
 }
 
+// arrivedBeforeElection reports whether the client's read arrived at a single OM that did not lead yet. Such a cluster
+// has no follower in the usual sense.
+func (n narrator) arrivedBeforeElection(s *state) bool {
+	return n.members.Len() == 1 && !s.client.read.arrivedAtLeader
+}
+
 // knownLimit returns the preset of the known limit that a run shows, or "". Several limits violate the
 // same property, so the path of the read tells them apart.
 func (n narrator) knownLimit(at engine.Moment) string {
@@ -111,6 +117,8 @@ func (n narrator) knownLimit(at engine.Moment) string {
 		return "surviving-run"
 	case !s.client.read.isStale() || !kit.Happens(at.Trace, at.Harm, "read", "serve"):
 		return ""
+	case n.arrivedBeforeElection(s):
+		return "limit-election"
 	case n.stalePath(at) == byLowIndex && n.members.Len() == 1:
 		return "limit-single"
 	case n.findPatchGap(at) == underLease && s.client.read.mode == om.NoHint:

@@ -14,6 +14,8 @@ func (n narrator) describeMissedWrites(at engine.Moment) string {
 	kind := "a read"
 	r := &s.client.read
 	switch {
+	case n.arrivedBeforeElection(s):
+		kind = "a read from before the election"
 	case !r.arrivedAtLeader:
 		kind = "a follower's read"
 	case r.mode != om.DefaultRead && r.mode != om.NoHint:

@@ -100,12 +100,17 @@ func appendNew(all []string, one string) []string {
 	return append(all, one)
 }
 
-// violatedBy returns the properties that the run of a cell violates, or nil if the cell has no failure.
+// violatedBy returns the properties that the searches or the run of a cell violate, or nil if the cell has no failure.
 func (p *Plan) violatedBy(cell Cell) (properties []string) {
 	if !cell.Sign.IsFailure() {
 		return nil
 	}
 	properties = []string{cell.Property}
+	for _, s := range cell.Searches {
+		if s.fails() {
+			properties = appendNew(properties, s.Answer.Name)
+		}
+	}
 	for _, step := range p.source.Replay(cell.Run.Setup, cell.Run.Schedule).Steps {
 		for _, v := range step.Verdicts {
 			if v.Outcome == engine.Broken {

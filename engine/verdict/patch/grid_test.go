@@ -158,7 +158,7 @@ func TestStalledReadAndRestartAreTwoRows(t *testing.T) {
 		if got := rowOf(t, g.Result, "limit-terms").Cells[column].Sign; got != patch.Passes {
 			t.Errorf("with %s, the stalled read has the sign %q, want %q", version, got, patch.Passes)
 		}
-		if got := rowOf(t, g.Result, "limit-single").Cells[column].Sign; got != patch.Fails {
+		if got := rowOf(t, g.Result, "limit-election").Cells[column].Sign; got != patch.Fails {
 			t.Errorf("with %s, the restart has the sign %q, want %q", version, got, patch.Fails)
 		}
 	}

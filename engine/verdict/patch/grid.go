@@ -107,7 +107,7 @@ func (p *Plan) violatedBy(cell Cell) (properties []string) {
 	}
 	properties = []string{cell.Property}
 	for _, s := range cell.Searches {
-		if s.fails() {
+		if s.Fails {
 			properties = appendNew(properties, s.Answer.Name)
 		}
 	}

@@ -10,7 +10,15 @@ import (
 	"interleave/engine/answer"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict/patch"
+	"interleave/web/internal/places"
 )
+
+// A pointList renders points with their evidence.
+type pointList struct {
+	scenario *engine.Scenario
+	links    *places.Places // nil if the points do not link to their runs
+	idPrefix string         // begins the ID of each group, since a page may have several lists
+}
 
 // An answerLine has the points of one group.
 type answerLine struct {

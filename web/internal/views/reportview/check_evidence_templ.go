@@ -186,7 +186,7 @@ func (v checkView) evidenceList(row gridRow) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = v.rowPoints(row, row.evidence.id+"-").Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = row.points(v.pointList(row.evidence.id)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -225,7 +225,7 @@ func (v checkView) printedEvidence(g gridView) templ.Component {
 		}
 		for _, row := range g.rows {
 			if len(row.evidence.points) > 0 {
-				templ_7745c5c3_Err = v.rowPoints(row, "printed-"+row.evidence.id+"-").Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = row.points(pointList{scenario: g.Scenario, idPrefix: "printed-" + row.evidence.id + "-"}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -239,7 +239,7 @@ func (v checkView) printedEvidence(g gridView) templ.Component {
 	})
 }
 
-func (v checkView) rowPoints(row gridRow, idPrefix string) templ.Component {
+func (r gridRow) points(list pointList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -261,9 +261,9 @@ func (v checkView) rowPoints(row gridRow, idPrefix string) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var13 string
-		templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs(evidenceColumn + ": " + sentences.Uncapitalize(row.name))
+		templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs(evidenceColumn + ": " + sentences.Uncapitalize(r.name))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check_evidence.templ`, Line: 41, Col: 63}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check_evidence.templ`, Line: 41, Col: 61}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var13))
 		if templ_7745c5c3_Err != nil {
@@ -273,7 +273,7 @@ func (v checkView) rowPoints(row gridRow, idPrefix string) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = answerLines(v.Places, v.Setup.Scenario(), linesOf(row.evidence.points), idPrefix).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = list.render(r.evidence.points).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -316,7 +316,7 @@ func (v checkView) otherPoints(g gridView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = answerLines(v.Places, v.Setup.Scenario(), linesOf(g.otherPoints), "other-points-").Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.pointList("other-points").render(g.otherPoints).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -37,14 +37,21 @@ func (r Row) isNamedBy(p Point) bool {
 // hasFormOf reports whether a point about the ticket's bug is about the row's form of it. A shared property is not
 // enough: Kafka also loses a record without a restart, but its row is about the loss after one.
 func (r Row) hasFormOf(s *engine.Scenario, p Point) bool {
-	if !r.IsTicketBug || !r.HasProperty(rollout.PropertiesOf(s, p.Statement)[0]) {
+	property := rollout.PropertiesOf(s, p.Statement)[0]
+	if !r.IsTicketBug || !r.HasProperty(property) {
 		return false
 	}
 	preset := p.Value("preset")
-	if r.isMain && (p.IsImplied || preset == engine.ReportPresetName) {
+	isTicketRun := p.IsImplied || preset == engine.ReportPresetName
+	if r.isMain && isTicketRun || slices.ContainsFunc(r.Statements, p.Equal) {
 		return true
 	}
-	return slices.ContainsFunc(r.Statements, p.Equal) || slices.Contains(r.Presets(), preset)
+	if preset != "" {
+		return slices.Contains(r.Presets(), preset)
+	}
+	return slices.ContainsFunc(rollout.SetupsOf(s, p.Statement), func(setup engine.Setup) bool {
+		return slices.Contains(r.Searches, rollout.Search{Base: Without(setup), Property: property})
+	})
 }
 
 // ShowsCell reports whether a real build has shown what a cell of a row says. The point must be about that row.

@@ -80,7 +80,8 @@ func Scenario() *engine.Scenario {
 const (
 	severity = "The pull request speaks of duplicate tasks in the queue. In this model two threads also reconcile one container at the same time. " +
 		"What that does to the replica is not modelled."
-	releases = "None. It was fixed on master before reconciliation was released, and 2.1.0 has the fix."
+	releases = "None, so there is nothing to backport. 1.4.1 and 2.0.0 have no reconciliation, " +
+		"and 2.1.2, 2.2.2 and the branch of 2.3 have the fix, as 2.1.0 does (read, not run)."
 )
 
 // questions returns the questions that the page about the report offers.

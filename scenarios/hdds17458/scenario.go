@@ -110,8 +110,8 @@ const (
 		"After a leader change, clients can see a bucket that they were told is deleted. " +
 		"Later requests succeed on one OM and fail on the other, such as creating the bucket again or deleting its volume. " +
 		repairs + " If the leader is the one that refuses, the client's retry makes the OMs agree again once it succeeds."
-	releases = "At least 2.2.0. We reproduced it there and on master. 1.4.1 to 2.1.1 have the same check and delete marker (read, not run). " +
-		"The ticket names no release: it found the bug on commit a5814528."
+	releases = "1.4.1, 2.0.0, 2.1.2, 2.2.2 and the branch of 2.3 all have the same check and delete marker (read, not run). " +
+		"We reproduced the bug on 2.2.0 and on master. The ticket names no release."
 )
 
 // searchScopeText returns which cases a search of a setup covers, such as "two OMs, four log

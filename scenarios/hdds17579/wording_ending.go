@@ -137,7 +137,7 @@ func (n narrator) whyNotReady(at engine.Moment) string {
 	waits := omNames[l] + " waits until its last applied index is in the current term. These settings leave out "
 	switch n.flows[l].Index {
 	case om.IndexNone:
-		return waits + "HDDS-10546, so only a new write moves it there."
+		return waits + "HDDS-10546, so only a new write moves it there. No release has that code."
 	case om.Index10546:
 		return waits + "HDDS-10798, so only another flush moves it there."
 	default:

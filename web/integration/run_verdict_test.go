@@ -25,7 +25,7 @@ func TestVerdictLabels(t *testing.T) {
 		{"a rejected fix is compared where it fails", termInKey, "new: Term in task equality, two tasks for the same work running at once"},
 		{"Check names another bug", patched16832, "Another bug, and not in the ticket"},
 		{"severity", "/s/hdds-16804/about", "How bad is it?No data is harmed"},
-		{"releases", "/s/hdds-17579/about", "Which releases?1.4.0 to 2.2.1"},
+		{"releases", "/s/hdds-17579/about", "Which releases?1.4.1, 2.0.0"},
 	} {
 		if page := strings.ReplaceAll(text(read(t, c.target)), "&#39;", "'"); !strings.Contains(page, c.want) {
 			t.Errorf("%s: %s does not say %q:\n%.1500s", c.name, c.target, c.want, page)

@@ -1,9 +1,9 @@
 // Package address parses and prints the links with which a state is stored and shared. A link has a setup, a
 // schedule and the step that is shown.
 //
-//	/s/ID [?] v= e= k= a= w= p= b= t= x= g= i= r= n= o= q= f=
+//	/s/ID [?] v= e= k= a= w= u= p= b= t= x= g= i= r= n= o= q= f=
 //	/s/ID/challenge/NAME [?] v= e= k= x= h=
-//	/s/ID [?] m=REVISION.LENGTH d=DIGEST v= e= k= a= w= p= b= t= x= g= i= r= n= o= q= f=
+//	/s/ID [?] m=REVISION.LENGTH d=DIGEST v= e= k= a= w= u= p= b= t= x= g= i= r= n= o= q= f=
 //
 // The parts come in this order, and a part with its default value is left out. Values use only [A-Za-z0-9.-].
 //
@@ -38,6 +38,7 @@ type Address struct {
 	Preset   string // the preset that the setup and the schedule start from, or ""
 	Setup    engine.Setup
 	Second   engine.Setup    // the setup of a second run to compare with; zero if only one run is shown
+	FollowUp FollowUp        // the follow-up that the reader can return to
 	Schedule engine.Schedule // all events, including the preset's; nil means the scenario's own run, if any
 	Branches []Branch        // other continuations of the run, which the reader can return to
 	Look     Look            // how the state is shown

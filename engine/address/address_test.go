@@ -322,3 +322,22 @@ func FuzzParse(f *testing.F) {
 		engine.Replay(a.Scenario.Build(a.Setup), a.Schedule)
 	})
 }
+
+func TestLinkKeepsTheFollowUpThatWasLeft(t *testing.T) {
+	for query, isValid := range map[string]bool{
+		"u=d1.adopt-any.d1-raise.tree-first": true,
+		"u=alone.d4.adopt-any":               true, // the settings may have changed since
+		"u=alone":                            false,
+		"u=d1.adopt-any.d2":                  false,
+		"u=d1.nothing":                       false,
+		"u=commands.2":                       false,
+	} {
+		at, err := address.Parse(scenarios.Verified(), "/s/hdds-16810", query)
+		if (err == nil) != isValid {
+			t.Errorf("parsing %s gives the error %v, want it valid: %t", query, err, isValid)
+		}
+		if isValid && at.At(0).Query() != query {
+			t.Errorf("%s is written as %s", query, at.At(0).Query())
+		}
+	}
+}

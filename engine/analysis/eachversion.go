@@ -13,8 +13,8 @@ import (
 // VersionResults is the verdict that a page shows: one box for each version, such as "Unpatched: ✕ stale read". It also
 // has the events that the page's Next button follows.
 type VersionResults struct {
-	// Versions has the unpatched version, the patch, and then the run's own versions if they are neither. Without
-	// a patch there is one box.
+	// Versions has the unpatched version, the patch, and then the run's own versions if they are neither, or else
+	// the follow-up that the reader has left. Without a patch there is one box.
 	Versions []VersionResult
 	// GivesEndings is true if each box says how the run ends. Otherwise each gives its outlook, or
 	// all are pending.
@@ -33,6 +33,9 @@ type VersionResult struct {
 	Setup engine.Setup
 	Of    *Result       // the run in this version; nil if the model panics
 	Panic *engine.Panic // that panic, or nil
+	// HasValidOrder is false if these versions do their work in another order, and the run's events cannot all be put into
+	// that order. The values of Of then say nothing about the versions. It is also false after a panic.
+	HasValidOrder bool
 }
 
 // InEachVersion returns the verdict that pages print. It asks the same question of each version, and gives each answer a
@@ -42,7 +45,7 @@ type VersionResult struct {
 // is infeasible. Otherwise it is "What can happen after the step shown?". Each box describes only its own version, so
 // boxes with equal results have equal conclusions.
 func (r *Result) InEachVersion(asksEnding bool) *VersionResults {
-	g, isOpen := r.newVersionResults(boxSetups(r.At.Setup), asksEnding)
+	g, isOpen := r.newVersionResults(r.boxSetups(), asksEnding)
 	if !g.GivesEndings && !isOpen {
 		g.prepareOutlooks()
 	}
@@ -109,7 +112,10 @@ func (r *Result) newVersionResults(setups []engine.Setup, givesEndings bool) (g 
 	}
 	for _, setup := range setups {
 		b := VersionResult{Setup: setup}
-		b.Panic = engine.Contain(func() { b.Of = consider(r.Under(setup)) })
+		b.Panic = engine.Contain(func() {
+			b.Of = consider(r.inBox(setup))
+			b.HasValidOrder = r.canReorderFor(setup)
+		})
 		g.Versions = append(g.Versions, b)
 	}
 	if unpatched := r.UnderRole(engine.SetupUnpatched); !g.GivesEndings && unpatched != nil && unpatched != g.Versions[0].Of {
@@ -155,6 +161,7 @@ func (r *VersionResults) fill(isOpen bool) {
 		}
 		if b := &r.Versions[i]; b.Panic != nil {
 			b.Of = nil
+			b.HasValidOrder = false
 		}
 	}
 	r.announceCounterexamples()
@@ -174,16 +181,20 @@ func (r *VersionResults) ownBox() VersionResult {
 }
 
 // boxSetups returns the setups of the boxes of a [VersionResults].
-func boxSetups(own engine.Setup) []engine.Setup {
-	unpatched, _ := compare.WithRole(own, engine.SetupUnpatched)
-	switch patched, hasPatch := compare.WithRole(own, engine.SetupPatched); {
-	case !hasPatch || patched == unpatched:
+func (r *Result) boxSetups() []engine.Setup {
+	own := r.At.Setup
+	unpatched, _ := compare.PlainRole(own, engine.SetupUnpatched)
+	patched, hasPatch := compare.PlainRole(own, engine.SetupPatched)
+	if !hasPatch || patched == unpatched {
 		return []engine.Setup{own}
-	case own == unpatched || own == patched:
-		return []engine.Setup{unpatched, patched}
-	default:
+	}
+	if own != unpatched && own != patched {
 		return []engine.Setup{unpatched, patched, own}
 	}
+	if left, ok := r.LeftFollowUp(); ok {
+		return []engine.Setup{unpatched, patched, left}
+	}
+	return []engine.Setup{unpatched, patched}
 }
 
 // isSettled reports whether the run's result is already certain: it has failed, must fail, or is infeasible.

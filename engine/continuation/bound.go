@@ -32,14 +32,18 @@ func NeededBound(source analysis.Source, run *analysis.ExtendedRun) engine.Budge
 	return engine.Budget{}
 }
 
-// raise returns a run that has stopped at a bound, continued with a bound that is higher by one.
+// raise returns a run that has stopped at a bound, continued with that bound higher by one.
 func raise(source analysis.Source, run *analysis.ExtendedRun) (raised *analysis.ExtendedRun, bound engine.Budget, ok bool) {
 	if run.Stop != analysis.AtModelBound {
 		return nil, bound, false
 	}
 	for _, bound := range run.Setup.Scenario().Budgets {
-		if higher, ok := move(run.Setup, bound, +1); ok {
-			return source.Extend(higher, run.Schedule), bound, true
+		higher, ok := move(run.Setup, bound, +1)
+		if !ok {
+			continue
+		}
+		if raised := source.Extend(higher, run.Schedule); raised.Trace.Len() > run.Trace.Len() {
+			return raised, bound, true
 		}
 	}
 	return nil, bound, false

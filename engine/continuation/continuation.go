@@ -24,6 +24,7 @@ type Continuation struct {
 
 	Raised      engine.Budget // the bound that it raises, or zero
 	FollowUp    patch.Column  // the follow-up that it adds, or zero
+	Replaced    string        // the title of the run's own fix, if the follow-up takes its place
 	IsReordered bool          // the follow-up does the same work in another order, so earlier events have changed places
 }
 
@@ -38,6 +39,9 @@ func (c Continuation) Address(original *analysis.Result) address.Address {
 		at.Branches = nil
 	}
 	at = at.Onto(c.Events, c.From)
+	if c.FollowUp.IsFollowUp() {
+		at.FollowUp = address.FollowUp{}
+	}
 	at.Look.Ending = true
 	at.Look.Found = original.At.Look.Found
 	at.Look.Continues, _ = original.Preset()

@@ -5,40 +5,74 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/compare"
 	"interleave/engine/internal/carry"
 	"interleave/engine/verdict/patch"
 )
 
-// WithFollowUp replays a failing run with the smallest follow-up that helps. Check's searches must show that the
-// follow-up closes a failure of the same property, and fails nowhere that the patch passes. The replay must end well.
+// FollowUps returns the follow-ups that may help a failing run. Check's searches must show that each closes a failure of
+// the same property, and fails nowhere that the patch passes. So the list may grow when a search ends.
 //
-// There is no continuation if the patch alone would do.
-func WithFollowUp(source analysis.Source, run *analysis.ExtendedRun) Continuation {
+// Follow-ups that add to the run's own fix come first, and among them the smallest.
+func FollowUps(source analysis.Source, run *analysis.ExtendedRun) []patch.Column {
 	plan := patch.Of(run.Setup.Scenario())
-	if run.Marks.Failure < 0 || !plan.HasFollowUps() || isCuredByPatch(source, run, plan) {
-		return Continuation{}
+	if run.Marks.Failure < 0 || !plan.HasFollowUps() {
+		return nil
 	}
+	var adding, replacing []patch.Column
 	grid := plan.Compare(source.Searched)
 	for _, i := range grid.FollowUps() {
-		setup, isAllowed := grid.Columns[i].In(patch.Without(run.Setup))
+		setup, isAllowed := grid.Columns[i].In(run.Setup)
 		if !isAllowed || setup == run.Setup || !grid.IsSafe(i) || !hasFailureOf(grid.Closed(i), run) {
 			continue
 		}
+		if replacedFix(run.Setup, setup) == "" {
+			adding = append(adding, grid.Columns[i])
+		} else {
+			replacing = append(replacing, grid.Columns[i])
+		}
+	}
+	return append(adding, replacing...)
+}
+
+// WithFollowUp replays a failing run with the first of its [FollowUps] with which it ends well.
+//
+// There is no continuation if the patch alone would do, unless the follow-up adds to one that the run has already.
+func WithFollowUp(source analysis.Source, run *analysis.ExtendedRun) Continuation {
+	_, hasFollowUp := patch.Of(run.Setup.Scenario()).FollowUpOf(run.Setup)
+	for _, followUp := range FollowUps(source, run) {
+		setup, _ := followUp.In(run.Setup)
+		replaced := replacedFix(run.Setup, setup)
+		addsToFollowUp := hasFollowUp && replaced == ""
+		if !addsToFollowUp && isCuredByPatch(source, run) {
+			break
+		}
 		if c := replay(source, run, setup); c.IsSet() {
-			c.FollowUp = grid.Columns[i]
+			c.FollowUp = followUp
+			c.Replaced = replaced
 			return c
 		}
 	}
 	return Continuation{}
 }
 
-// isCuredByPatch reports whether a run has neither the patch nor a follow-up, and passes with the patch.
-func isCuredByPatch(source analysis.Source, run *analysis.ExtendedRun, plan *patch.Plan) bool {
-	patched := patch.With(run.Setup)
-	if _, hasFollowUp := plan.FollowUpOf(run.Setup); hasFollowUp || patched == run.Setup {
-		return false
+// replacedFix returns the title of a fix other than the patch that a node runs in one setup and loses in the other, or "".
+func replacedFix(from, to engine.Setup) string {
+	for _, p := range compare.Patches(from) {
+		version := from.Chosen(p.Switch)
+		isOtherFix := !p.IsOn && version.Key != p.Switch.Choices[0].Key
+		if isOtherFix && !to.Is(p.Switch.Key, version.Key) {
+			return version.Title
+		}
 	}
-	return source.Extend(patched, run.Schedule[:run.Own]).Marks.Failure < 0
+	return ""
+}
+
+// isCuredByPatch reports whether a run that lacks the patch alone passes with it.
+func isCuredByPatch(source analysis.Source, run *analysis.ExtendedRun) bool {
+	patched, _ := compare.PlainRole(run.Setup, engine.SetupPatched)
+	events := analysis.Carry(source, run.Schedule[:run.Own], run.Setup, patched)
+	return patched != run.Setup && source.Extend(patched, events).Marks.Failure < 0
 }
 
 // hasFailureOf reports whether one of the rows is about a property that a run violates at its failure.
@@ -51,15 +85,9 @@ func hasFailureOf(rows []patch.Row, run *analysis.ExtendedRun) bool {
 // replay returns the continuation of a run with other versions, or none unless it ends well. A client repeats a
 // request that these versions have refused, and a bound that stops the run is raised.
 func replay(source analysis.Source, run *analysis.ExtendedRun, setup engine.Setup) Continuation {
-	machine := source.Replay(setup, nil).Machine
 	own := run.Schedule[:run.Own]
-	f := source.Extend(setup, carry.Events(own, []engine.Machine{run.Trace.Machine}, machine))
-	isReordered := f.Marks.Unfit >= 0
-	if isReordered {
-		events, _ := carry.Postpone(source.Replay(run.Setup, own), machine)
-		f = source.Extend(setup, events)
-	}
-	f = withRetry(source, f, run)
+	events := analysis.Carry(source, own, run.Setup, setup)
+	f := withRetry(source, source.Extend(setup, events), run)
 	var bound engine.Budget
 	for f.Stop == analysis.AtModelBound {
 		var canRaise bool
@@ -72,7 +100,7 @@ func replay(source analysis.Source, run *analysis.ExtendedRun, setup engine.Setu
 	}
 	c := of(f)
 	c.Raised = bound
-	c.IsReordered = isReordered
+	c.IsReordered = !compare.HaveSameOrder(run.Setup, setup) && !events.HasPrefix(own)
 	c.Left, c.From = lastAlikeSteps(run, f.Trace)
 	return c
 }

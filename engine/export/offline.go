@@ -96,8 +96,8 @@ func (p *offlinePageData) tryTo(add func()) (ok bool) {
 func (p *offlinePageData) addStories(r *replayedRun) {
 	texts := newTextTable(&p.data, r.out)
 	own := analysis.Analyze(r.searches, r.at.InTail(0))
-	unpatched, _ := compare.WithRole(r.at.Setup, engine.SetupUnpatched)
-	patched, hasPatch := compare.WithRole(r.at.Setup, engine.SetupPatched)
+	unpatched, _ := compare.PlainRole(r.at.Setup, engine.SetupUnpatched)
+	patched, hasPatch := compare.PlainRole(r.at.Setup, engine.SetupPatched)
 	saved := version{Key: otherKey, IsSaved: true}
 	var withPatch *analysis.ExtendedRun
 	addOther := func(key string, setup engine.Setup) (added *analysis.ExtendedRun) {

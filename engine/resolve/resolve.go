@@ -8,6 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/compare"
 	"interleave/engine/reorder"
 )
 
@@ -98,14 +99,7 @@ func findMove(source analysis.Source, strips StripCache, a address.Address) (*Mo
 		return nil, fmt.Sprintf("No event happens at step %d, so none is moved.", a.Step)
 	}
 	m := &Move{Strips: strips(a, f, func() []reorder.Strip {
-		setups := []engine.Setup{a.Setup}
-		switch boxes := result.InEachVersion(true).Versions; len(boxes) {
-		case 2:
-			setups = []engine.Setup{boxes[0].Setup, boxes[1].Setup}
-		case 3:
-			setups = append(setups, boxes[1].Setup)
-		}
-		return reorder.Strips(f, a.Step, setups...)
+		return reorder.Strips(f, a.Step, stripSetups(a.Setup)...)
 	})}
 	if a.Move.IsPatched {
 		m.ShownStrip = len(m.Strips) - 1
@@ -126,4 +120,18 @@ func findMove(source analysis.Source, strips StripCache, a address.Address) (*Mo
 		return nil, why
 	}
 	return nil, fmt.Sprintf("Step %d is not offered for the event of step %d, so this is the original run.", a.Move.To, a.Step)
+}
+
+// stripSetups returns the setups in which a moved event is tried. They share the run's order of events, so a follow-up's
+// order switches stay.
+func stripSetups(own engine.Setup) []engine.Setup {
+	unpatched, _ := compare.WithRole(own, engine.SetupUnpatched)
+	patched, hasPatch := compare.WithRole(own, engine.SetupPatched)
+	if !hasPatch || patched == unpatched {
+		return []engine.Setup{own}
+	}
+	if own == patched {
+		return []engine.Setup{unpatched, patched}
+	}
+	return []engine.Setup{own, patched}
 }

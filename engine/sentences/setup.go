@@ -84,23 +84,29 @@ func commonVersion(setup engine.Setup) (version engine.Option, isUniformFix bool
 	return version, hasFix && len(keys) == 1
 }
 
-// followUpChanges returns the titles of a setup's choices that are no versions, and that a follow-up in answer.txt sets.
+// followUpChanges returns the titles of a setup's choices that [IsFollowUpChoice] accepts.
 func followUpChanges(setup engine.Setup) (titles []string) {
-	s := setup.Scenario()
-	for _, sw := range s.Switches {
+	for _, sw := range setup.Scenario().Switches {
 		chosen := setup.Chosen(sw)
-		if sw.Version || chosen.Key == sw.Choices[0].Key || slices.Contains(titles, chosen.Title) {
-			continue
-		}
-		setsChoice := func(followUp answer.Statement) bool {
-			changed, err := s.Setup(followUp.Value("set"))
-			return err == nil && changed.Is(sw.Key, chosen.Key)
-		}
-		if slices.ContainsFunc(answer.Select(s.Answer, answer.FollowUp), setsChoice) {
+		if !slices.Contains(titles, chosen.Title) && IsFollowUpChoice(setup.Scenario(), sw, chosen.Key) {
 			titles = append(titles, chosen.Title)
 		}
 	}
 	return titles
+}
+
+// IsFollowUpChoice reports whether a follow-up in answer.txt makes this choice, although the switch is no version. Such a
+// choice counts as part of the node's code, and not as a setting.
+func IsFollowUpChoice(s *engine.Scenario, sw engine.Switch, choice string) bool {
+	if sw.Version || choice == sw.Choices[0].Key {
+		return false
+	}
+	return slices.ContainsFunc(answer.Select(s.Answer, answer.FollowUp), func(followUp answer.Statement) bool {
+		changed, err := s.Setup(followUp.Value("set"))
+		// A statement cannot name a node that only other settings add, so the same switch of any node counts.
+		isSet := func(like engine.Switch) bool { return like.Title == sw.Title && changed.Is(like.Key, choice) }
+		return err == nil && slices.ContainsFunc(s.Switches, isSet)
+	})
 }
 
 func isAbsent(in engine.Setup, sw engine.Switch) bool { return sw.Absent != nil && sw.Absent(in) != "" }

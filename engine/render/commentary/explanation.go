@@ -101,8 +101,8 @@ func (com Commentary) explainFailure() *explanation {
 // hasOtherVersion reports whether a component runs neither the patch nor the unpatched code.
 func (com Commentary) hasOtherVersion() bool {
 	setup := com.extended().Setup
-	unpatched, _ := compare.WithRole(setup, engine.SetupUnpatched)
-	patched, _ := compare.WithRole(setup, engine.SetupPatched)
+	unpatched, _ := compare.PlainRole(setup, engine.SetupUnpatched)
+	patched, _ := compare.PlainRole(setup, engine.SetupPatched)
 	return slices.ContainsFunc(setup.Against(unpatched), func(a engine.Assignment) bool { return !patched.Is(a.Key, a.Choice) })
 }
 
@@ -139,8 +139,8 @@ func (com Commentary) originBy(whose string) (text string) {
 	if setup, _, _ := s.Preset(preset.Name); setup == f.Setup && !preset.IsReport() && preset.Title != "" {
 		text = com.capitalize(preset.Title) + ". "
 	}
-	if at := com.Result.At; at.Look.Continues != "" && at.Preset == "" {
-		text += "Some steps have changed places, as these versions require. "
+	if com.Result.IsReordered() {
+		text += "Some steps have changed places for these versions. "
 	}
 	if preset.Ours {
 		text += "This run is " + whose + ", and not a schedule of the ticket."

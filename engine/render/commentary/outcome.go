@@ -18,6 +18,7 @@ const maxTitleLength = 18
 // Outcome is the text of one box: how the run ends, or what can still happen, in one version.
 type Outcome struct {
 	Title      string // of the version
+	ShortTitle string // takes the place of Title in a box, or ""
 	IsRejected bool   // the report rejects this version
 	Kind       verdict.Kind
 	Sign       analysis.Sign
@@ -82,6 +83,7 @@ func (com Commentary) outcomesFrom(from string) []Outcome {
 	for i, box := range com.Verdict.Boxes {
 		all[i] = outcomeOf(box, from)
 	}
+	com.shortenTitles(all)
 	return all
 }
 

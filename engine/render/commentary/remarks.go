@@ -23,7 +23,7 @@ func (com Commentary) Remarks() []Remark {
 		return nil
 	}
 	all := com.explanationRemarks(e)
-	patched, hasPatch := compare.WithRole(com.extended().Setup, engine.SetupPatched)
+	patched, hasPatch := compare.PlainRole(com.extended().Setup, engine.SetupPatched)
 	title := " This run, with all nodes patched"
 	if com.extended().MayUpgrade() { // nodes that were upgraded during the run may all be patched by now, and still fail
 		title += " from the start"

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/compare"
 	"interleave/engine/explore/rollout"
 	"interleave/engine/sentences"
 )
@@ -15,10 +16,11 @@ func (p *Plan) HasFollowUps() bool {
 	return slices.ContainsFunc(p.Table.Grid.Columns, rollout.Column.IsFollowUp)
 }
 
-// FollowUpOf returns the column of the follow-up that all nodes of a setup have.
+// FollowUpOf returns the column of the follow-up that all nodes of a setup have, with no further change.
 func (p *Plan) FollowUpOf(setup engine.Setup) (column int, ok bool) {
-	for i, c := range slices.Backward(p.Table.Grid.Columns) { // a later one may include an earlier one
-		if with, isAllowed := c.In(setup); c.IsFollowUp() && isAllowed && with == setup {
+	plain := compare.Plain(setup)
+	for i, c := range p.Table.Grid.Columns {
+		if with, isAllowed := c.In(plain); c.IsFollowUp() && isAllowed && with == setup {
 			return i, true
 		}
 	}
@@ -30,17 +32,9 @@ func (c Column) Addition() string {
 	return cmp.Or(c.FollowUp.Value("short"), "the follow-up “"+c.Title+"”")
 }
 
-// Explain returns the sentences that say what a follow-up does, and why no smaller part of it is enough.
-func (g Grid) Explain(column int) string {
-	followUp := g.Columns[column]
-	text := sentences.Sentence(cmp.Or(followUp.FollowUp.Value("headline"), followUp.FollowUp.Says))
-	for _, i := range g.FollowUps() {
-		part := g.Columns[i]
-		if added := g.BeyondPatch(i); added != nil && g.IsSafe(column) && sentences.FurtherChanges(followUp.Setup, part.Setup) != "" {
-			text += " " + sentences.Sentence("by itself, “"+part.Title+"” fails in runs that the patch passes: "+added[0].Name)
-		}
-	}
-	return text
+// Explain returns the sentence that says what a follow-up does.
+func (c Column) Explain() string {
+	return sentences.Sentence(cmp.Or(c.FollowUp.Value("headline"), c.FollowUp.Says))
 }
 
 // Remaining returns a hint at a failure that a column still has, or none.

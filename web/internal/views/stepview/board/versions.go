@@ -8,7 +8,9 @@ import (
 	"interleave/engine"
 	"interleave/engine/answer"
 	"interleave/engine/compare"
+	"interleave/engine/render/commentary"
 	"interleave/engine/render/diagram"
+	"interleave/engine/sentences"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
 	"interleave/web/internal/setupwords"
@@ -74,7 +76,15 @@ func nodeMenuSwitches(r *steprun.Run, component string) []engine.Switch {
 func versionLabel(r *steprun.Run, component string, isSwitchedOn bool) string {
 	var titles []string
 	running, _ := diagram.NodeVersion(r.Setup(), r.Trace(), r.Addr().Step, component)
+	tag := followUpTag(r, component)
+	if tag != "" {
+		titles = append(titles, tag)
+	}
 	for _, sw := range nodeMenuSwitches(r, component) {
+		isInTag := sw.Version || sentences.IsFollowUpChoice(r.Addr().Scenario, sw, r.Setup().Get(sw.Key))
+		if tag != "" && isInTag {
+			continue
+		}
 		if sw.Version && running != "" {
 			titles = append(titles, running)
 			continue
@@ -85,6 +95,15 @@ func versionLabel(r *steprun.Run, component string, isSwitchedOn bool) string {
 		}
 	}
 	return strings.Join(titles, ", ")
+}
+
+// followUpTag returns the short label of a node's follow-up, or "" if the node must name its versions in full. Only a page
+// with boxes has the full name elsewhere.
+func followUpTag(r *steprun.Run, component string) string {
+	if !r.Offers(steprun.WithVerdict) || !compare.HasFollowUp(r.Setup(), component) || setupwords.MayUpgrade(r.Setup(), component) {
+		return ""
+	}
+	return commentary.FollowUpTag(r.Setup())
 }
 
 // choiceTag returns the words for a node's choice. They stand without the title of the switch, so a choice such as "for

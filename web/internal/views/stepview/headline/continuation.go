@@ -27,6 +27,9 @@ func continuationOf(r *steprun.Run) (c continuation.Continuation) {
 	}
 	r.TryModelCall(func() {
 		about := replays.Subject{Setup: r.Setup(), Extended: f}
+		for _, followUp := range continuation.FollowUps(r.Replays().Known(), f) {
+			about.Topic += followUp.Title + "\n" // a search that ends later may add one
+		}
 		c = replays.Summary(r.Replays(), about, r.Addr().Schedule, func() continuation.Continuation { return find(r.Replays().Known(), f) })
 	})
 	return c
@@ -56,10 +59,19 @@ func followUpOpening(r *steprun.Run, c continuation.Continuation) string {
 		first = fmt.Sprintf("Back to step %d, now with the follow-up", c.From)
 	}
 	second := sentences.Sentence("the patch plus " + c.FollowUp.Addition())
+	second = page.JoinNonEmpty(" ", second, describeReplaced(c))
 	if c.IsReordered {
 		second = page.JoinNonEmpty(" ", second, "Some steps change places.")
 	}
 	return first + "\n" + second
+}
+
+// describeReplaced says which fix of the reader's a follow-up replaces, or returns "".
+func describeReplaced(c continuation.Continuation) string {
+	if c.Replaced == "" {
+		return ""
+	}
+	return "The follow-up replaces “" + c.Replaced + "”."
 }
 
 // describeWhoRaises says who lets a run go past a bound in the real system.

@@ -63,7 +63,7 @@ func TestNotesStandAtTheirSteps(t *testing.T) {
 			"Waits", "Step 15, patched.", "third",
 		},
 		"html": {
-			"Step 10", "first <code>a1</code>", notes.Credit, "data-stage",
+			"Step 10", `first <code dir="ltr">a1</code>`, notes.Credit, "data-stage",
 			"Step 15", "second", "&#10005;", "data-stage",
 			"Now with the setup patched.", "third", "waits for", "data-stage",
 		},

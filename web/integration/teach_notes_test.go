@@ -60,7 +60,7 @@ func TestSharedNotes(t *testing.T) {
 			notes.Credit,
 			"Chapter 1 of 4",
 			`data-step="10"`,
-			"<code>code</code> {{om1}} [[Flush]].",
+			`<code dir="ltr">code</code> {{om1}} [[Flush]].`,
 			`data-first="11" data-last="15"`,
 		},
 		note(2, ""):      {"✕", `data-step="15"`, " front", " back"},

@@ -130,7 +130,7 @@ func FuzzUnpack(f *testing.F) {
 }
 
 func TestHTMLHasOnlyBreaksAndCode(t *testing.T) {
-	const want = "<p dir=\"auto\">a &lt;b&gt; <code>x &amp; y</code><br>\n`z</p>"
+	const want = "<p dir=\"auto\">a &lt;b&gt; <code dir=\"ltr\">x &amp; y</code><br>\n`z</p>"
 	if got := notes.HTML("a <b> `x & y`\n`z"); got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
@@ -176,13 +176,13 @@ func TestPlacesOutliveTheirTitles(t *testing.T) {
 }
 
 func TestCodeKeepsItsShape(t *testing.T) {
-	const want = "<p dir=\"auto\">&nbsp;&nbsp;a</p><pre dir=\"ltr\"><code>if x {\n\n\t`y` &lt; 1\n}</code></pre><p dir=\"auto\"><code>bc</code></p>"
+	const want = "<p dir=\"auto\">&nbsp;&nbsp;a</p><pre dir=\"ltr\"><code>if x {\n\n\t`y` &lt; 1\n}</code></pre><p dir=\"auto\"><code dir=\"ltr\">bc</code></p>"
 	note := notes.Note{Title: "`a` <", Text: "  a\n```go\nif x {\n\n\t`y` < 1\n}\n```\n`b``c`"}
 	stop := notes.Draft{Notes: []notes.Note{note}}.Stops(hdds17458.Scenario())[0]
 	if got := notes.HTML(stop.Text); got != want {
 		t.Errorf("HTML = %q, want %q", got, want)
 	}
-	if want := "<code>a</code> &lt;"; stop.TitleHTML() != want {
+	if want := `<code dir="ltr">a</code> &lt;`; stop.TitleHTML() != want {
 		t.Errorf("TitleHTML = %q, want %q", stop.TitleHTML(), want)
 	}
 	if want := "a <"; stop.PlainTitle() != want {

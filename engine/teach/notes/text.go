@@ -90,14 +90,17 @@ func Lines(text string, plain, code func(string) string) []string {
 	return all
 }
 
-func codeElement(text string) string { return "<code>" + html.EscapeString(text) + "</code>" }
+// codeElement gives code its own direction. In a Hebrew sentence, flush() would otherwise read ()flush.
+func codeElement(text string) string {
+	return `<code dir="ltr">` + html.EscapeString(text) + "</code>"
+}
 
 // HTML returns the text of a note. Its only elements are paragraphs, line breaks and code.
 func HTML(text string) string {
 	var b strings.Builder
 	for _, block := range Blocks(text) {
 		if block.IsCode {
-			b.WriteString(`<pre dir="ltr">` + codeElement(block.Text) + "</pre>")
+			b.WriteString(`<pre dir="ltr"><code>` + html.EscapeString(block.Text) + "</code></pre>")
 		} else {
 			b.WriteString(`<p dir="auto">` + strings.Join(block.Lines(html.EscapeString, codeElement), "<br>\n") + "</p>")
 		}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"html"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -15,14 +16,19 @@ import (
 // the scenario and the packed notes.
 func identityOf(scenario, packed string) string { return "interleave-notes." + scenario + "." + packed }
 
+const notesPath = "/walk/" + address.SharedNotes
+
 var (
 	// savedNotesStart matches the beginning of saved notes, in any format and release.
 	savedNotesStart = regexp.MustCompile(`(?s)^\s*(<!--.*?-->\s*)*(### |h3\. |(?i:<!doctype html>).*?<title>)Notes on `)
 	// pastedNotes matches notes with their identity or their link below other text, as in a comment on a ticket.
 	pastedNotes = regexp.MustCompile(`(?ms)^(?:### |h3\. )Notes on .*(?:(?:<!-- |\{anchor:)interleave-notes\.|^Play it: ).*`)
+	// notesDataLine matches the last line of notes in Markdown or Jira markup, and firstNote the title of their first note.
+	notesDataLine = regexp.MustCompile(`(?m)^(?:(?:<!-- |\{anchor:)interleave-notes\.|Play it: \S*` + notesPath + `)`)
+	firstNote     = regexp.MustCompile(`(?m)^(?:####|h4\.) 1\. `)
 	// savedNotesData matches their identity, or their link, which has the same data.
 	savedNotesData = regexp.MustCompile(`(?:(?:<!-- |\{anchor:|data-notes=")interleave-notes\.([\w-]+)\.|` +
-		`(?:<a href="|\nPlay it: )\S*/s/([\w-]+)/walk/` + address.SharedNotes + `\?text=)([\w.]+)`)
+		`(?:<a href="|\nPlay it: )\S*/s/([\w-]+)` + notesPath + `\?text=)([\w.]+)`)
 
 	wordsInHTML     = regexp.MustCompile(`(?s)<section class="words">.*?</section>|<h2 dir="auto".*?<p class="small dim">`)
 	wordsInMarkdown = regexp.MustCompile(`(?m)^(?:#### \d+\. |>)(.*)`)
@@ -43,15 +49,12 @@ type SavedNotes struct {
 // ReadNotes finds the notes in a file that [WriteNotes] has written as a page, Markdown or Jira markup.
 func ReadNotes(content []byte) (SavedNotes, error) {
 	text, err := decodeText(content)
-	if err != nil || !strings.Contains(text, "Notes on ") { // much faster than the patterns
+	hasWord := func(word string) bool { return strings.Contains(text, word) }
+	if err != nil || !slices.ContainsFunc([]string{"Notes on ", "interleave-notes.", notesPath}, hasWord) { // much faster than the patterns
 		return SavedNotes{}, ErrNoNotes
 	}
-	start := savedNotesStart.FindStringSubmatch(strings.TrimPrefix(text, "\ufeff"))
-	if start == nil && !IsSavedPage(content) {
-		text = pastedNotes.FindString(text)
-		start = savedNotesStart.FindStringSubmatch(text)
-	}
-	if start == nil {
+	text, start := findNotes(strings.TrimPrefix(text, "\ufeff"), IsSavedPage(content))
+	if start == "" {
 		return SavedNotes{}, ErrNoNotes
 	}
 	all := savedNotesData.FindAllStringSubmatch(text, -1)
@@ -62,7 +65,7 @@ func ReadNotes(content []byte) (SavedNotes, error) {
 		return SavedNotes{}, errors.New("these notes were saved without the data that reopens them: save them again from their link or their editor")
 	}
 	data := all[len(all)-1]
-	isPage := start[2][0] == '<' // the notes may quote others, but not in the first tag of a page
+	isPage := start[0] == '<' // the notes may quote others, but not in the first tag of a page
 	if isPage && strings.Contains(all[0][0], "data-notes") {
 		data = all[0]
 	}
@@ -71,12 +74,40 @@ func ReadNotes(content []byte) (SavedNotes, error) {
 		return SavedNotes{}, errors.New("the data of these notes is cut or damaged: ask for the whole file")
 	}
 	report := "/s/" + data[1] + data[2]
-	saved := SavedNotes{Link: report + "/walk/" + address.SharedNotes + "?text=" + packed, IsEdited: isEdited(text, start[2], draft)}
+	saved := SavedNotes{Link: report + notesPath + "?text=" + packed, IsEdited: isEdited(text, start, draft)}
 	saved.IsLong = len(saved.Link) >= notes.MaxLink
 	if saved.IsLong {
 		saved.Link = report + "#notes=" + packed // no server gets this part, and static/js/teach/walks.js reads it
 	}
 	return saved, nil
+}
+
+// findNotes returns the part of a text that has saved notes, and the markup with which their format begins. That is
+// empty if there are none. Their heading may have been edited.
+func findNotes(text string, isSavedRun bool) (part, start string) {
+	if m := savedNotesStart.FindStringSubmatch(text); m != nil {
+		return text, m[2]
+	}
+	if isSavedRun {
+		return "", ""
+	}
+	pasted := pastedNotes.FindString(text)
+	if m := savedNotesStart.FindStringSubmatch(pasted); m != nil {
+		return pasted, m[2]
+	}
+	if htmlStart.MatchString(strings.TrimSpace(text)) && strings.Contains(text, ` data-notes="interleave-notes.`) {
+		return text, "<"
+	}
+	if !notesDataLine.MatchString(text) {
+		return "", ""
+	}
+	if at := firstNote.FindStringIndex(text); at != nil && notesDataLine.MatchString(text[at[0]:]) {
+		text = text[at[0]:]
+	}
+	if strings.HasPrefix(text, "h4. ") {
+		return text, "h3. "
+	}
+	return "\n" + text, "### " // savedNotesData expects a line end before a link
 }
 
 // isEdited reports whether the titles and texts in a file differ from those of a draft. start tells its format.

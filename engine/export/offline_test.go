@@ -1,6 +1,7 @@
 package export_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -80,5 +81,26 @@ func BenchmarkSaveLongestRun(b *testing.B) {
 				b.ReportMetric(float64(len(file(b, "html", a).Content)), "bytes")
 			}
 		})
+	}
+}
+
+func TestSavedValuesMarkTheViolation(t *testing.T) {
+	violated := regexp.MustCompile(`<td data-n="(\d+)" data-violated><span[^>]*>([^<]*)`)
+	if cells := violated.FindAllString(file(t, "html", at(t, "hdds-17458", "k=14&p=report")).Content, -1); cells != nil {
+		t.Errorf("before the failure, the cells %q are marked, want none", cells)
+	}
+	page := file(t, "html", at(t, "hdds-17458", "k=15&p=report")).Content
+	var numbers, texts []string
+	for _, m := range violated.FindAllStringSubmatch(page, -1) {
+		numbers = append(numbers, m[1])
+		texts = append(texts, m[2])
+	}
+	if !slices.Contains(texts, "CONTAINS_SNAPSHOT") {
+		t.Fatalf("the marked values are %q, want CONTAINS_SNAPSHOT among them", texts)
+	}
+	_, inData, _ := strings.Cut(page, `"x":[`)
+	inData, _, _ = strings.Cut(inData, "]")
+	if got := strings.Split(inData, ","); !slices.Equal(slices.Sorted(slices.Values(got)), slices.Sorted(slices.Values(numbers))) {
+		t.Errorf("the script marks the cells %q, want %q", got, numbers)
 	}
 }

@@ -163,7 +163,7 @@ func (l *lane) encodeSteps(e *stepEncoder, o laneOptions) {
 	data := e.texts.data
 	l.Number = len(data.Runs)
 	l.Legend = signs.Legend()
-	l.Values = valueTables(e.trace.View(max(0, shown)))
+	l.Values = valueTables(e.trace.View(max(0, shown)), e.cells.violatedAt(e.trace, max(0, shown)))
 	data.Runs = append(data.Runs, encodedRun{Start: e.start, Steps: steps})
 }
 

@@ -55,6 +55,7 @@ func (e *stepEncoder) encode(n int) (encodedStep, laneStep) {
 	} else {
 		step.Cells = e.cells.update(view)
 	}
+	step.Violated = e.cells.violatedAt(e.trace, n)
 	return step, drawn
 }
 

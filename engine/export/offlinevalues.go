@@ -21,8 +21,9 @@ type valueRow struct {
 
 // valueCell is a value at the step that is shown, with its number in the run.
 type valueCell struct {
-	N    int
-	Word shownText
+	N          int
+	Word       shownText
+	IsViolated bool // a violated property refers to it
 }
 
 // A cellEncoder follows the cells of a run from step to step. They are numbered in the order of the first view.
@@ -54,12 +55,24 @@ func (e *cellEncoder) update(v engine.View) (changes []int) {
 	return changes
 }
 
+// violatedAt returns the cells to which a required property refers that is violated at step n.
+func (e *cellEncoder) violatedAt(t engine.Trace, n int) (cells []int) {
+	for _, p := range t.Broken(n) {
+		for _, key := range p.Cells {
+			if i, isKnown := e.numbers[key]; isKnown && p.Defect() && !slices.Contains(cells, i) {
+				cells = append(cells, i)
+			}
+		}
+	}
+	return cells
+}
+
 func cellText(c engine.Cell) shownText {
 	return shownText{sentences.Escape(c.Said()), c.Value != c.Said() || engine.Bare(c.Value)}
 }
 
-// valueTables returns a table for each kind of component in a view.
-func valueTables(v engine.View) []valueTable {
+// valueTables returns a table for each kind of component in a view. violated has numbers of cells.
+func valueTables(v engine.View, violated []int) []valueTable {
 	numbers := map[string]int{}
 	for i, c := range v.Values() {
 		numbers[c.Key] = i
@@ -74,7 +87,8 @@ func valueTables(v engine.View) []valueTable {
 		for n, row := range rows {
 			l := valueRow{Label: sentences.Escape(row.Label())}
 			for i, c := range row.Cells {
-				l.Cells = append(l.Cells, valueCell{numbers[panels[i].Key+"/"+row.Key], cellText(c)})
+				number := numbers[panels[i].Key+"/"+row.Key]
+				l.Cells = append(l.Cells, valueCell{number, cellText(c), slices.Contains(violated, number)})
 			}
 			if n == 0 || row.Table != rows[n-1].Table {
 				l.Group = row.Table

@@ -23,9 +23,10 @@ type encodedRun struct {
 
 // encodedStep describes one step by numbers of texts.
 type encodedStep struct {
-	Cells []int `json:"c,omitempty"` // each cell that it changes, followed by the new text
-	Wrong []int `json:"w,omitempty"` // what is violated after it, in a run without a story
-	Log   []int `json:"l,omitempty"` // what was sent and logged
+	Cells    []int `json:"c,omitempty"` // each cell that it changes, followed by the new text
+	Wrong    []int `json:"w,omitempty"` // what is violated after it, in a run without a story
+	Violated []int `json:"x,omitempty"` // the cells to which a violated property refers
+	Log      []int `json:"l,omitempty"` // what was sent and logged
 
 	// These are splices of the pieces of markup of the step before.
 	Headline [][]int `json:"h,omitempty"`

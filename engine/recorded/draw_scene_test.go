@@ -244,3 +244,10 @@ func TestAnyTraceIsDrawn(t *testing.T) {
 		}
 	})
 }
+
+func TestTupleKeyStandsApartFromItsValue(t *testing.T) {
+	s := openText(t, tlcTrace(": t = (<<1, 2>> :> 7 @@ <<2, 1>> :> 3)", "Double: t = (<<1, 2>> :> 14 @@ <<2, 1>> :> 3)"))
+	if want := `<span class="field">1, 2:</span>`; !strings.Contains(exported(t, "html", s), want) {
+		t.Errorf("the page lacks %s", want)
+	}
+}

@@ -66,6 +66,14 @@ func (r *renderer) treePlaceClass(p scene.Place) string {
 	)
 }
 
+// keyCaption returns the key of a member. One of several words ends in a colon, or it would run into the value: "1, 2 7".
+func keyCaption(t nested.Tree) string {
+	if strings.Contains(t.Key, " ") {
+		return t.Key + ":"
+	}
+	return t.Key
+}
+
 // membersClass returns the CSS classes, such as "cells w2", for the list of the values nested in t.
 // For a sequence, the "w" class gives the width of each slot, rounded to one of the few in tree.css.
 func membersClass(t nested.Tree) string {

@@ -17,7 +17,7 @@ func newChatter(patterns ...string) func(line string) bool {
 }
 
 var isOtherTLCChatter = newChatter(
-	`@!@!@`, `Picked up \w*JAVA`, `Warning: `, `\(Use the -nowarning`, `Loading `,
+	`@!@!@`, `Picked up \w*JAVA`, `\(Use the -nowarning`, `Loading `,
 	// The parser.
 	`Starting SANY`, `\*+ SANY2`, `SANY finished`, `Parsing file `, `Semantic processing of `, `Linting of `, `Labels added`,
 	`Semantic errors:`, `\*\*\* Warnings: `,
@@ -29,11 +29,16 @@ var isOtherTLCChatter = newChatter(
 	`The average outdegree`, `End of statistics`, `<.* of module [^>]*>(?:: [\d:]+)?$`, `\|*line \d+, col \d+ to .*: [\d:]+$`,
 )
 
+// isHarmlessWarning reports whether the text of a warning of TLC casts no doubt on the specification or the search.
+var isHarmlessWarning = newChatter(
+	`Please run the Java VM`, `Failed to clean up an obsolete disk file`, `The sets? .* been defined to be a symmetry set but contain`,
+)
+
 // isTLCChatter reports whether TLC writes a line about its work.
 func isTLCChatter(line string) bool {
 	known := [][]string{openingLines, closingLines, progressLines}
 	isKnown := slices.ContainsFunc(known, func(beginnings []string) bool { return hasAnyPrefix(line, beginnings) })
-	return isKnown || searchCounts.MatchString(trace.TruncateLineForMatching(line)) || isOtherTLCChatter(line)
+	return isKnown || isHarmlessWarning(strings.TrimPrefix(line, warningStart)) || searchCounts.MatchString(trace.TruncateLineForMatching(line)) || isOtherTLCChatter(line)
 }
 
 var isQuintChatter = newChatter(

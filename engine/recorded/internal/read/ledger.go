@@ -149,13 +149,17 @@ func (s source) leftOut(subject string, f *format) []string {
 	if s.name != "" {
 		subject += " in " + s.name
 	}
+	var warnings []string
+	if f == tlcText || f == tlcNoTrace {
+		warnings = s.quoteTLCWarnings()
+	}
 	notices, rest := s.lines.notices("no part of "+subject, f.isChatter)
 	kind := detectFormat(rest)
 	isDamagedPart := kind == f && f != stateGraph // a reader takes all traces of its format
 	if kind != nil && kind != tlcNoTrace && !isDamagedPart {
 		notices[len(notices)-1] += " That text has another trace, graph or log: open it as a file of its own."
 	}
-	return notices
+	return append(warnings, notices...)
 }
 
 // leaveOutRest warns the readers of each trace that a suffix of the text cannot be read.

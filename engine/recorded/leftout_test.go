@@ -236,3 +236,11 @@ func TestFilesBesideTheTraceLoseNothingSilently(t *testing.T) {
 		}
 	}
 }
+
+func TestJSONOfAnotherToolIsLeftOutAsSuch(t *testing.T) {
+	tlc := string(file(t, "commit-shipped.json").Content)
+	quint := string(file(t, "quint-commit.itf.json").Content)
+	for _, text := range []string{tlc + "\n" + quint, tlc + quint, quint + "\n" + tlc} {
+		checkWarnings(t, openText(t, text), "JSON of another kind")
+	}
+}

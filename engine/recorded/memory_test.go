@@ -97,3 +97,19 @@ func estimate(t *testing.T, content []byte) recorded.Memory {
 	}
 	return m
 }
+
+// Opening is most of the work before an export of a long log can be refused.
+func TestOpeningALogAllocatesLittle(t *testing.T) {
+	const lines, maxBytesPerLine = 4000, 16_000
+	log := repeat(lines, "\n", func(i int) string {
+		const format = `{"ts": %d, "node": "p%d", "event": %q, "from": "p%d", "to": "p%d", "n": %d}`
+		return fmt.Sprintf(format, i, (i+1)/2%50, []string{"send", "receive"}[i%2], i/2%50, (i/2+1)%50, i/2)
+	})
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	openText(t, log)
+	runtime.ReadMemStats(&after)
+	if got := (after.TotalAlloc - before.TotalAlloc) / lines; got > maxBytesPerLine {
+		t.Errorf("opening allocates %d bytes for each line, want at most %d", got, maxBytesPerLine)
+	}
+}

@@ -13,6 +13,9 @@ import (
 // so these variables are shown in canonical form. All other variables stay as the file has them.
 func (lay *Layout) findReorderedVariables() map[string]bool {
 	reordered := map[string]bool{}
+	if j := lay.Trace.Journal; j != nil && !j.HasNestedValues() { // spares most logs a pass over their lines
+		return reordered
+	}
 	current := map[string][]value.Value{}
 	for state := range lay.Trace.States {
 		vars := lay.Trace.States[state].Vars

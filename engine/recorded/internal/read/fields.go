@@ -142,7 +142,7 @@ func (f Fields) otherFields(object value.Value) []field {
 }
 
 func (f Fields) flattenOtherFields(object value.Value, before string) []field {
-	var all []field
+	all := make([]field, 0, len(object.Keys))
 	for i, key := range object.Keys {
 		path := before + key.Text
 		if path == f.Process || path == f.Event {

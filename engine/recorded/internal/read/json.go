@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"interleave/engine/internal/input"
@@ -56,6 +57,8 @@ func topLevelFields(text string) map[string]string {
 	return fields
 }
 
+var errOtherJSON = errors.New("it is JSON of another kind, which opens only as a file of its own")
+
 // newJSONFormat returns a format whose traces are JSON objects. A file may have several.
 func newJSONFormat(name string, is func(fields map[string]string) bool, read func(value.Value) (*Run, error)) *format {
 	isFormat := func(text string) bool { return is(topLevelFields(text)) }
@@ -64,6 +67,10 @@ func newJSONFormat(name string, is func(fields map[string]string) bool, read fun
 		for rest := in.text; objectLine.occursIn(rest); {
 			rest = rest[objectLine.index(rest):]
 			document, after, err := cutJSON(ctx, rest)
+			if err == nil && traces != nil && !isFormat(rest) {
+				in.leaveOutRest(rest, traces, errOtherJSON)
+				break
+			}
 			var t *Run
 			if err == nil { // each state of ITF gets the constants
 				constants := len(trace.NestedField(document, "params").Items)
@@ -114,6 +121,10 @@ func decodeJSONMembers(d *json.Decoder, open json.Delim, depth int) (value.Value
 	if open == '{' {
 		v.Kind = value.Record
 	}
+	// Most values have few members. Those are collected on the stack, and copied once.
+	const fewMembers = 16
+	keys := make([]value.Value, 0, fewMembers)
+	items := make([]value.Value, 0, fewMembers)
 	for d.More() {
 		if v.Kind == value.Record {
 			key, err := d.Token()
@@ -121,14 +132,16 @@ func decodeJSONMembers(d *json.Decoder, open json.Delim, depth int) (value.Value
 				return v, err
 			}
 			name, _ := key.(string) // the decoder has checked that
-			v.Keys = append(v.Keys, value.Of(value.Text, name))
+			keys = append(keys, value.Of(value.Text, name))
 		}
 		item, err := decodeJSONValue(d, depth+1)
 		if err != nil {
 			return v, err
 		}
-		v.Items = append(v.Items, item)
+		items = append(items, item)
 	}
+	v.Keys = slices.Concat(keys)
+	v.Items = slices.Concat(items)
 	_, err := d.Token() // the closing bracket
 	return v, err
 }

@@ -123,6 +123,16 @@ func (j *Journal) IsEverWritten(name string, process int) bool {
 	return len(j.history[journalSlot{j.fieldAt[name], process}]) > 0
 }
 
+// HasNestedValues reports whether any line has a value with members.
+func (j *Journal) HasNestedValues() bool {
+	for _, writes := range j.history {
+		if slices.ContainsFunc(writes, func(w journalWrite) bool { return w.value.HasMembers() }) {
+			return true
+		}
+	}
+	return false
+}
+
 // LineValue returns a field in a state, as the process of that state's line has it.
 func (j *Journal) LineValue(field, state int) value.Value {
 	return j.readField(journalSlot{field, j.lines[state].process}, state)

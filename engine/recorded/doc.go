@@ -104,10 +104,16 @@
 // A log has one JSON object per line, or is an array of objects. The process of a line is in a field such as node.
 // Otherwise it is tid if the lines also have start, or the name of the file. These rules keep nodes apart:
 //
-//   - A field with one value loses to one with several, and then to the prefix that a tool such as docker compose,
-//     kubectl, journalctl, pdsh or grep has put before the object. But a field such as node does not lose to
-//     peer or id, nor to any field if messages have its value as an end.
+//   - A field with one value loses to one with several, and then to the prefix, which is the text before the object.
+//     But a field such as node does not lose to peer or id, nor to any field if messages have its value as an end.
 //   - A field such as pid or thread loses to a host's name or a prefix if several nodes share one of its values.
+//   - If nothing else names a node, thread_id, threadId, goroutine or tid does. A tid with many values that have only
+//     a few lines each is taken for a transaction.
+//
+// A word of the prefix names the node if its value comes back after another value. Times, levels, directions such as
+// send, and all words after a level or a direction name none. If nodes follow each other in blocks, or if a second word
+// splits them further, the word needs the mark of a tool: "n1 |", "[pod/n1/raft]", "n1 raft[812]:", or "n1:" at the
+// start of the line. A warning names a word that remains unclear, and the process "@prefix" takes that word too.
 //
 // A line changes the values of its own process, or those of the whole system if the reader chooses no processes. A
 // warning names that choice if a field has an entry for each process, and the lines agree on the entries of others.

@@ -1,6 +1,7 @@
 package recorded_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -325,10 +326,10 @@ func TestThreadsAreProcesses(t *testing.T) {
 			}
 		}
 	}
-	transactions := `{"event":"begin","tid":1}` + "\n" + `{"event":"begin","tid":2}` + "\n" + `{"event":"end","tid":1}`
+	transactions := repeat(40, "\n", func(i int) string { return fmt.Sprintf(`{"event":"put","tid":%d}`, i/2) })
 	got := labels(replayed(openText(t, transactions)))
-	if want := "begin begin end"; got != want {
-		t.Errorf("without start, tid names no thread: the steps are %q, want %q", got, want)
+	if want := strings.TrimSpace(strings.Repeat("put ", 40)); got != want {
+		t.Errorf("a tid with many short-lived values names no thread: the steps are %q, want %q", got, want)
 	}
 }
 

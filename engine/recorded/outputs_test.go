@@ -67,7 +67,7 @@ func compareOutputs(t *testing.T, s *engine.Scenario) {
 	}
 	inMermaid := []string{"shared"}
 	for _, m := range participantLine.FindAllStringSubmatch(exported(t, "mermaid", s), -1) {
-		inMermaid = append(inMermaid, strings.NewReplacer(`\u001b`, "\x1b", "#62;", ">").Replace(m[1]))
+		inMermaid = append(inMermaid, strings.NewReplacer(`\u001b`, "\x1b", "#62;", ">", "#58;", ":").Replace(m[1]))
 	}
 	for output, names := range map[string][]string{"the cells": inCells, "Mermaid": inMermaid} {
 		isMissing := func(name string) bool { return !slices.Contains(names, name) }

@@ -2,6 +2,7 @@ package read
 
 import (
 	"context"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -29,6 +30,7 @@ const (
 const (
 	correctedMarker = ", corrected" // since release 0.21
 	regroupedMarker = ", regrouped" // since release 0.22
+	newNodesMarker  = ", new nodes" // since release 0.23
 )
 
 // marker returns the marker of new files. It is empty for most.
@@ -43,6 +45,9 @@ func (c *fileCollection) marker() string {
 	if len(c.traces) > 0 && c.traces[0].isRegrouped {
 		marker += regroupedMarker
 	}
+	if len(c.traces) > 0 && c.traces[0].hasNewNodes {
+		marker += newNodesMarker
+	}
 	return marker
 }
 
@@ -50,6 +55,23 @@ func (c *fileCollection) marker() string {
 func (c *fileCollection) wasMisread() bool {
 	dropsEdges := c.edition < allEdgesEdition && slices.ContainsFunc(c.graphs, func(g GraphFile) bool { return g.Graph.Refused > 0 })
 	return dropsEdges || slices.ContainsFunc(c.traces, func(t *Run) bool { return t.wasMisread })
+}
+
+// prefixOf023 matches the prefixes in which release 0.23 found the words that a tool has marked.
+var prefixOf023 = regexp.MustCompile(`^[> ]*(?:[\w./-]*[A-Za-z][\w./-]*:[^|\]]*$|` +
+	`(?:(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|\d[\d:.,/TZ+-]*) +)*(?:\[pod/|[A-Za-z][\w.-]* +(?:\||\S+\[\d+\]:))[^|]*$)`)
+
+// wasKnownTo023 reports whether release 0.23 is sure to have named nodes by these words too.
+func (c wordColumn) wasKnownTo023(lines []logLine, prefixOf func(logLine) string) bool {
+	if !c.isMarkedByTool() || !c.hasOnly(func(word string) bool { return !isAboutLine(word) }) {
+		return false
+	}
+	for i, l := range lines {
+		if c.column[i] != "" && !prefixOf023.MatchString(prefixOf(l)) {
+			return false
+		}
+	}
+	return true
 }
 
 // earlierMarkers returns the other markers that a release may have given the files.
@@ -67,6 +89,11 @@ func (c *fileCollection) earlierMarkers(ctx context.Context, files []File) []str
 		if t.isRegrouped {
 			for _, marker := range markersOfOtherOrders(t.reading) {
 				all = append(all, marker+correctedMarker)
+			}
+		}
+		if t.hasNewNodes || t.Log && c.edition >= ungroupedEdition { // the second may have too many new nodes
+			for _, marker := range markersOfOtherOrders(t.reading) {
+				all = append(all, marker, marker+correctedMarker, marker+regroupedMarker, marker+correctedMarker+regroupedMarker)
 			}
 		}
 		if t.hasThreads {

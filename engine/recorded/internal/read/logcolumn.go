@@ -44,6 +44,51 @@ func (c column) hasSeveralValues() bool {
 	return slices.ContainsFunc(c, func(v string) bool { return v != "" && v != first })
 }
 
+// countEachValue returns the number of lines that have each value.
+func (c column) countEachValue() map[string]int {
+	counts := map[string]int{}
+	for _, v := range c {
+		if v != "" {
+			counts[v]++
+		}
+	}
+	return counts
+}
+
+// hasOnly reports whether all values pass a test.
+func (c column) hasOnly(test func(string) bool) bool {
+	for v := range c.countEachValue() {
+		if !test(v) {
+			return false
+		}
+	}
+	return true
+}
+
+// comesBackWithin reports whether a value comes back after another one, among lines that agree in groups.
+func (c column) comesBackWithin(groups column) bool {
+	latest := map[string]string{}
+	seen := map[[2]string]bool{}
+	for i, v := range c {
+		if v == "" || v == latest[groups[i]] {
+			continue
+		}
+		if seen[[2]string{groups[i], v}] {
+			return true
+		}
+		seen[[2]string{groups[i], v}] = true
+		latest[groups[i]] = v
+	}
+	return false
+}
+
+// isShortLived reports whether there are many values with a few lines each, as transactions have.
+func (c column) isShortLived() bool {
+	const manyValues, fewLines = 10, 5
+	values := c.countValues()
+	return values > manyValues && c.count() < fewLines*values
+}
+
 // determines reports whether the lines that agree in c also agree in other, as far as they have a value there.
 func (c column) determines(other column) bool {
 	seen := map[string]string{}

@@ -23,6 +23,7 @@ type logLayout struct {
 
 	processFields []string // the fields that are named like a process, the likeliest first
 	placeFields   []string // those that are named like a host
+	threadFields  []string // those that are named like the ID of a thread
 	endPaths      []string // the likeliest fields of a sender and a receiver
 }
 
@@ -61,6 +62,7 @@ func fieldText(l logLine, path string) string {
 // keepEventLines returns the lines that have the process and the event, and warnings about the
 // others.
 func (layout logLayout) keepEventLines(lines []logLine) (kept []logLine, warnings []string) {
+	kept = make([]logLine, 0, len(lines))
 	var noProcess, noEvent faultList
 	for _, l := range lines {
 		f := layout.fieldsForLine(l)
@@ -89,6 +91,7 @@ func (f Fields) guessLayout(lines []logLine, known []string, count map[string]in
 	y := logLayout{Fields: f, isGuessed: f.Process == ""}
 	y.processFields = candidateFields(processNames, known, count, f.Event)
 	y.placeFields = candidateFields(placeNames, known, count, f.Event)
+	y.threadFields = candidateFields(threadNames, known, count, f.Event)
 	if y.isGuessed {
 		y.Process = guessProcessField(lines, y.processFields, count)
 	}

@@ -105,6 +105,7 @@ func (r *logReader) mergeFiles(ctx context.Context, o *logOrder) ([]int, error) 
 // unambiguous.
 func (r *logReader) orderFile(ctx context.Context, o *logOrder) ([]int, error) {
 	if o.clock == nil {
+		r.trace.warn(r.doubtBlocks(o)...)
 		return o.given, nil
 	}
 	hasEarlyReceipt := pairMessages(o.lines) != nil
@@ -140,6 +141,17 @@ func (r *logReader) orderFile(ctx context.Context, o *logOrder) ([]int, error) {
 		return order, nil
 	}
 	return o.given, nil
+}
+
+// doubtBlocks returns a warning if a tool has listed the logs of nodes one after another, without times.
+func (r *logReader) doubtBlocks(o *logOrder) []string {
+	isFromTool := r.layout.Process == prefixField || r.layout.fallbackProcessField == prefixField
+	hasBlocks := len(o.lines) > len(o.streams) && o.looksConcatenated()
+	if !isFromTool || !hasBlocks || r.fields.Time == noField {
+		return nil
+	}
+	return []string{"The file lists one node after another, and no time orders them. So this may not be the order of the run: " +
+		"add times, as with --timestamps of kubectl and docker."}
 }
 
 // looksConcatenated reports whether the lines of each process stand together, as in files that were

@@ -12,7 +12,9 @@ import (
 // chooseLayout sets r.layout. It returns the lines, with the field for the process if that had to be added.
 func (r *logReader) chooseLayout(all []logLine, files int) ([]logLine, error) {
 	if r.fields.Process == prefixField {
-		all = withPrefixField(all)
+		prefixes := readPrefixes(all, nil)
+		r.trace.hasNewNodes = prefixes.differsFrom023 || prefixes.doubtful != nil
+		all = withPrefixField(all, prefixes.withDoubtfulWord())
 	}
 	named, err := r.guessLayoutByNames(all, files)
 	if err != nil || r.fields.Process != "" || r.edition >= ungroupedEdition {
@@ -26,23 +28,23 @@ func (r *logReader) chooseLayout(all []logLine, files int) ([]logLine, error) {
 		}
 		current = y.fallbackProcessField
 	}
-	better := y.findBetterProcessField(named, current)
-	if better == current {
+	better := r.findBetterProcessField(named, current)
+	if better.path == current {
 		if !r.hasWholeStates {
 			r.trace.warn(y.explainMissingProcess(all)...)
 		}
 		return named, nil
 	}
 	r.trace.isRegrouped = true
-	if better == prefixField {
-		all = withPrefixField(all)
+	if better.path == prefixField {
+		all = withPrefixField(all, better.names)
 	}
 	if y.receiver != "" {
-		y.fallbackProcessField = better
+		y.fallbackProcessField = better.path
 		return all, nil
 	}
 	fields := r.fields
-	fields.Process = better
+	fields.Process = better.path
 	*y, _, err = fields.findLayouts(all)
 	y.hasThreads = r.trace.hasThreads
 	return all, err
@@ -92,38 +94,90 @@ var (
 	localNames = []string{"pid", "thread", threadField, "id", "peer", fileField}
 )
 
+// A processField is a field that may name the processes, with its value in each line.
+type processField struct {
+	path  string // empty if no field names them
+	names column
+}
+
+func readProcessField(lines []logLine, path string) processField {
+	return processField{path, readColumn(lines, path)}
+}
+
+// mayJoinNodes reports whether several nodes may share a value of the field.
+func (f processField) mayJoinNodes() bool {
+	return !f.names.hasSeveralValues() || isNamedLike(f.path, localNames...)
+}
+
+// isSplitBy reports whether another field keeps nodes apart that f joins.
+func (f processField) isSplitBy(other processField) bool {
+	isPeer := isNamedLike(f.path, "peer") // each of two nodes has one peer
+	return isPeer || !f.names.determines(other.names)
+}
+
 // findBetterProcessField returns a field that keeps nodes apart which the current one would join, or else current.
 // That may be empty.
-func (layout logLayout) findBetterProcessField(lines []logLine, current string) string {
-	best, names := current, readColumn(lines, current)
-	isUsable := func(path string, c column) bool {
-		return c.hasSeveralValues() && 2*c.count() > cmp.Or(names.count(), len(lines)) && !c.looksLikeRequestID(path)
+func (r *logReader) findBetterProcessField(lines []logLine, current string) processField {
+	best := readProcessField(lines, current)
+	isUsable := func(f processField) bool {
+		isCommon := 2*f.names.count() > cmp.Or(best.names.count(), len(lines))
+		return f.names.hasSeveralValues() && isCommon && !f.names.looksLikeRequestID(f.path)
 	}
 	// The log of a single node may name its peers, or send messages under its own name.
 	namesNode := current != "" && !isNamedLike(current, localNames...) && !isNamedLike(current, placeNames...)
-	isEnd := func(path string) bool { return slices.Contains(readColumn(lines, path), cmp.Or(names...)) }
-	for _, path := range layout.processFields {
-		if names.hasSeveralValues() || namesNode && slices.ContainsFunc(layout.endPaths, isEnd) {
+	isEnd := func(path string) bool { return slices.Contains(readColumn(lines, path), cmp.Or(best.names...)) }
+	for _, path := range r.layout.processFields {
+		if best.names.hasSeveralValues() || namesNode && slices.ContainsFunc(r.layout.endPaths, isEnd) {
 			break
 		}
-		if c := readColumn(lines, path); isUsable(path, c) && !(namesNode && isNamedLike(path, "peer", "id")) {
-			best, names = path, c
+		if f := readProcessField(lines, path); isUsable(f) && !(namesNode && isNamedLike(path, "peer", "id")) {
+			best = f
 		}
 	}
-	for _, path := range slices.Concat(layout.placeFields, []string{prefixField}) {
-		if names.hasSeveralValues() && !isNamedLike(best, localNames...) {
-			break
+	for _, path := range r.layout.placeFields {
+		if f := readProcessField(lines, path); best.mayJoinNodes() && isUsable(f) && best.isSplitBy(f) {
+			best = f
 		}
-		c := readColumn(lines, path)
-		if path == prefixField {
-			c = namesInPrefixes(lines)
+	}
+	if !best.mayJoinNodes() {
+		return best
+	}
+
+	prefixes := readPrefixes(lines, readColumn(lines, r.layout.Event))
+	r.trace.hasNewNodes = prefixes.differsFrom023
+	prefix := processField{prefixField, prefixes.names}
+	losesToField := prefixes.isPlain && (namesNode || best.names.hasSeveralValues())
+	var warnings []string
+	if isUsable(prefix) && best.isSplitBy(prefix) && !losesToField {
+		best = prefix
+		warnings = prefixes.explainGuess()
+	}
+	if !namesNode && !best.names.hasSeveralValues() && r.layout.receiver == "" {
+		if threads, ok := r.layout.findThreads(lines); ok {
+			best = threads
+			r.trace.hasNewNodes = true
 		}
-		isPeer := isNamedLike(best, "peer") // each of two nodes has one peer
-		if isUsable(path, c) && (isPeer || !names.determines(c)) {
-			best, names = path, c
-		}
+	}
+	if !r.hasWholeStates {
+		r.trace.warn(append(warnings, prefixes.explainDoubt(best.names)...)...)
 	}
 	return best
+}
+
+// threadNames are the fields for a thread that count only if nothing else tells processes apart.
+var threadNames = []string{"thread_id", "threadid", "goroutine", threadField}
+
+// findThreads returns the field that has the thread of nearly all lines, if there are several threads.
+func (layout logLayout) findThreads(lines []logLine) (processField, bool) {
+	for _, path := range layout.threadFields {
+		f := readProcessField(lines, path)
+		isTransaction := isNamedLike(path, threadField) && f.names.isShortLived()
+		isCommon := isNearlyAsFrequent(f.names.count(), len(lines))
+		if f.names.hasSeveralValues() && isCommon && !isTransaction && !f.names.looksLikeRequestID(path) {
+			return f, true
+		}
+	}
+	return processField{}, false
 }
 
 // explainMissingProcess returns a warning if a log has no processes only because they would be too many.
@@ -137,8 +191,8 @@ func (layout logLayout) explainMissingProcess(lines []logLine) []string {
 }
 
 // withPrefixField returns lines with [prefixField].
-func withPrefixField(lines []logLine) []logLine {
-	names := namesInPrefixes(lines)
+func withPrefixField(lines []logLine, names column) []logLine {
+	names = slices.Clone(names)
 	for i := range names {
 		names[i] = cmp.Or(names[i], "no prefix")
 	}
@@ -152,7 +206,7 @@ const (
 )
 
 // hasThreads reports whether most lines have both tid and start, and no other field names their process. A tid
-// without start could also be the ID of a transaction.
+// without start could also be the ID of a transaction, and is left to [logLayout.findThreads].
 func hasThreads(lines []logLine, y logLayout) bool {
 	isCommon := func(path string) bool { return 2*countLinesWithField(lines, path) > len(lines) }
 	if !isCommon(threadField) || !isCommon(threadTimeField) {

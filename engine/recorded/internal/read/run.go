@@ -42,6 +42,7 @@ type Run struct {
 	unsortedReading string // the value that reading had in release 0.5, which did not sort logs
 	wasMisread      bool   // release 0.21 may have given it other steps
 	isRegrouped     bool   // it is a log to which release 0.22 may have given other processes, messages or values
+	hasNewNodes     bool   // it is a log to which release 0.23 may have given other processes
 	hasThreads      bool   // it is a log with tid and start, which unthreadedEdition reads differently
 }
 

@@ -123,6 +123,15 @@ var rereadUploads = map[string]string{
 	"c7614041d4a43fba6f48": nodesStayApart,
 	"77a2b150d59beafac761": nodesStayApart,
 	"7e3b6bccee6cbbb37258": nodesStayApart,
+	"f2b516fe6fe8bbc7da0e": nodesStayApart,
+	"f9eeb674057afef86ad5": nodesStayApart,
+	"5b610842214f4f70798c": nodesStayApart,
+	"472bd85abba1cc07bd32": nodesStayApart,
+	"bcc13c8701d7c0b68b9c": nodesStayApart,
+	"27ea762f6d19f4d81425": nodesStayApart,
+	"4e06a14ea855e324579d": nodesStayApart,
+	"ecc057a1ea2788209ad7": nodesStayApart,
+	"dc7320c8376889e41c76": nodesStayApart,
 }
 
 // nodesStayApart is a correction after which no cell of a file has its old key.

@@ -20,10 +20,16 @@ func (r Result) RowOf(p Point) int {
 	if i := slices.IndexFunc(r.Rows, func(row Row) bool { return row.isNamedBy(p) }); i >= 0 {
 		return i
 	}
-	if p.Topic == answer.Reproduced || p.Topic == answer.Fixes {
-		return slices.IndexFunc(r.Rows, func(row Row) bool { return row.hasFormOf(r.Scenario, p) })
+	if p.Topic != answer.Reproduced && p.Topic != answer.Fixes {
+		return slices.IndexFunc(r.Rows, func(row Row) bool { return slices.ContainsFunc(row.Statements, p.Equal) })
 	}
-	return slices.IndexFunc(r.Rows, func(row Row) bool { return slices.ContainsFunc(row.Statements, p.Equal) })
+	// Several forms of the bug may have a point's preset. Then its property decides.
+	property := rollout.PropertiesOf(r.Scenario, p.Statement)[0]
+	hasForm := func(row Row) bool { return row.IsTicketBug && row.hasFormOf(r.Scenario, p, property) }
+	if i := slices.IndexFunc(r.Rows, func(row Row) bool { return hasForm(row) && row.HasProperty(property) }); i >= 0 {
+		return i
+	}
+	return slices.IndexFunc(r.Rows, hasForm)
 }
 
 // isNamedBy reports whether a point is the row's first statement, or stands in for the author of the row.
@@ -36,11 +42,7 @@ func (r Row) isNamedBy(p Point) bool {
 
 // hasFormOf reports whether a point about the ticket's bug is about the row's form of it. A shared property is not
 // enough: Kafka also loses a record without a restart, but its row is about the loss after one.
-func (r Row) hasFormOf(s *engine.Scenario, p Point) bool {
-	property := rollout.PropertiesOf(s, p.Statement)[0]
-	if !r.IsTicketBug || !r.HasProperty(property) {
-		return false
-	}
+func (r Row) hasFormOf(s *engine.Scenario, p Point, property string) bool {
 	preset := p.Value("preset")
 	isTicketRun := p.IsImplied || preset == engine.ReportPresetName
 	if r.isMain && isTicketRun || slices.ContainsFunc(r.Statements, p.Equal) {
@@ -64,50 +66,60 @@ func (p *Plan) ShowsCell(point Point, row Row, column int) bool {
 	}
 	setup := point.Run.Setup
 	events := point.Run.Schedule[:point.Real.Steps]
+	fails := func(in engine.Setup) bool { return p.hasFailure(row, events, setup, in) }
 	if own, isAllowed := p.Table.Grid.Columns[column].On(Without(setup), row.Nodes); !isAllowed || own != setup {
 		return false
 	}
 	sign := row.Cells[column].Sign
 	if sign.IsFailure() {
 		isStalled := point.Real.isStalled && row.HasProperty(point.Property)
-		return isStalled || p.hasFailure(row, setup, events)
+		return isStalled || fails(setup)
 	}
-	if sign != Passes || point.Topic != answer.Fixes || p.hasFailure(row, setup, events) {
+	if sign != Passes || point.Topic != answer.Fixes || fails(setup) {
 		return false
 	}
-	return p.hasFailure(row, Without(setup), events) || p.repeatsFixedPreset(point, row)
+	return fails(Without(setup)) || p.repeatsFixedPreset(point, row)
 }
 
 // repeatsFixedPreset reports whether a point's recording has all events of a preset of the row, which fails unpatched
 // and which compared.txt lists as fixed on that build. The recording's own events may not fail, since it omits those that
 // the build refused: the patch of HDDS-17579 refuses an early write, and only the retry remains.
 func (p *Plan) repeatsFixedPreset(point Point, row Row) bool {
+	unpatched := Without(point.Run.Setup)
 	isFixed := func(run compared.Run) bool { return run.Fixed && run.Build == point.Real.Build }
 	return slices.ContainsFunc(row.Presets(), func(preset string) bool {
 		_, events, err := p.scenario.Preset(preset)
 		if err != nil || carry.Steps(events, point.Run.Schedule) == nil {
 			return false
 		}
-		return slices.ContainsFunc(p.compared().Of(preset), isFixed) && p.hasFailure(row, Without(point.Run.Setup), events)
+		return slices.ContainsFunc(p.compared().Of(preset), isFixed) && p.hasFailure(row, events, unpatched, unpatched)
 	})
 }
 
-// A replayedCheck is one property in some events.
+// A replayedCheck is one property in the events of one setup, replayed in another or the same.
 type replayedCheck struct {
-	setup            engine.Setup
 	events, property string
+	from, to         engine.Setup
 }
 
-// hasFailure reports whether some events violate a property of a row. It keeps its answers, since every Check page asks
-// about the same few runs.
-func (p *Plan) hasFailure(row Row, setup engine.Setup, events engine.Schedule) bool {
+// hasFailure reports whether the events of one setup violate a property of a row in another, with the events that only
+// the other needs. It keeps its answers, since every Check page asks about the same few runs.
+func (p *Plan) hasFailure(row Row, events engine.Schedule, from, to engine.Setup) bool {
 	codes := p.scenario.Codes(events)
 	return slices.ContainsFunc(row.Searches, func(search rollout.Search) bool {
-		key := replayedCheck{setup, codes, search.Property}
+		key := replayedCheck{codes, search.Property, from, to}
 		violates, isKnown := p.violations.Load(key)
 		if !isKnown {
-			violates, _ = p.violations.LoadOrStore(key, p.violates(setup, events, search.Property))
+			violates, _ = p.violations.LoadOrStore(key, p.violates(to, p.carry(events, from, to), search.Property))
 		}
 		return violates.(bool)
 	})
+}
+
+// carry returns the events of one setup, and between them those that only another setup needs.
+func (p *Plan) carry(events engine.Schedule, from, to engine.Setup) engine.Schedule {
+	if from == to {
+		return events
+	}
+	return carry.Events(events, []engine.Machine{p.source.Replay(from, nil).Machine}, p.source.Replay(to, nil).Machine)
 }

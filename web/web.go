@@ -27,6 +27,7 @@ import (
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/searches"
+	"interleave/web/internal/warmup"
 )
 
 // UsualSockets is the default of Config.Sockets.
@@ -75,6 +76,9 @@ type Config struct {
 	// TrustVerdicts says that tests have confirmed the search results that are stored with the
 	// reports. The server then does not repeat those searches.
 	TrustVerdicts bool
+	// WarmUp makes a server prepare likely pages while it is idle: the cards' runs after the start page, and the next
+	// chapter. A static site ignores it, because there the work would block the reader's clicks.
+	WarmUp bool
 	// PublicSite is the address of a static site with the same reports. Share and saved files then link to it.
 	PublicSite *url.URL
 	// InBrowser makes the site the engine of a static site: see RenderStatic. It searches only what
@@ -111,14 +115,15 @@ type Site struct {
 // ServeHTTP answers a request for a page, a file or a socket.
 func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.root.ServeHTTP(w, r) }
 
-// Shutdown tells live pages to reconnect later, closes their sockets, and ends all searches and
-// tests of claims. http.Server.Shutdown does not close sockets.
+// Shutdown tells live pages to reconnect later, closes their sockets, and ends all searches, tests of claims and
+// idle work. http.Server.Shutdown does not close sockets.
 func (s *Site) Shutdown(ctx context.Context) error {
 	s.shuttingDown.Store(true)
 	err := s.sockets.Shutdown(ctx)
 	if s.classes.Classrooms != nil {
 		s.classes.Classrooms.Close()
 	}
+	s.env.WarmUp.Close()
 	s.results.Close()
 	s.queue.Close()
 	s.env.Catalog.Close()
@@ -187,6 +192,9 @@ func newSite(c Config, hosting page.Hosting) *Site {
 		StoreOff:       c.StoreOff,
 		Uploads:        c.Uploads,
 		Patience:       c.Patience,
+	}
+	if c.WarmUp && hosting == page.Server {
+		s.env.WarmUp = warmup.New()
 	}
 	s.env.Origins = s.env.NewOriginGuard()
 	s.env.Builds = s.env.NewBuildQueue()

@@ -14,6 +14,7 @@ import (
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/searches"
+	"interleave/web/internal/warmup"
 )
 
 // Env is the configuration and the state that the handlers of one server share.
@@ -30,6 +31,7 @@ type Env struct {
 	ForeignGuesses *RateLimiter                // the same, for what pages of other origins have sent
 
 	Builds    *searches.Queue // see [Build]
+	WarmUp    *warmup.Worker  // nil unless the server fills its caches while it is idle
 	downloads downloadList
 
 	// These have the meaning that they have in web.Config.

@@ -6,15 +6,20 @@ import (
 	"net/http"
 	"sync"
 
+	"interleave/engine/address"
 	"interleave/engine/report/fix"
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/places"
+	"interleave/web/internal/warmup"
 )
 
 // Handler serves the start page and the list of walkthroughs.
 type Handler struct {
 	*httpx.Env
+	// WarmUpTasks returns the tasks that prepare the page of a card's run. It must be set if Env.WarmUp is.
+	WarmUpTasks func(address.Address) []warmup.Task
+
 	searched fix.Found
 	content  func() startContent
 	course   []walkthrough.CoursePart
@@ -34,6 +39,24 @@ func (h *Handler) HandleHome(w http.ResponseWriter, r *http.Request) {
 	f := h.Frame(pageTitle(sections), "pages.css")
 	f.Here = h.PrintedURL(r, h.Path("/"))
 	h.Render(w, r, http.StatusOK, h.startPage(f, sections))
+	if h.WarmUp != nil {
+		h.warmUpCards(sections)
+	}
+}
+
+// warmUpCards has the pages of the cards prepared while the server is idle. It leaves out drafts, edited models and
+// those of other modules. Their pages start background searches, which take long and yield to no request.
+func (h *Handler) warmUpCards(sections []section) {
+	var tasks []warmup.Task
+	for _, s := range sections {
+		for _, card := range s.cards {
+			if card.hasRun && card.VerdictsAreCurrent {
+				run, _ := places.PictureRun(h.Places, card.Scenario)
+				tasks = append(tasks, h.WarmUpTasks(run)...)
+			}
+		}
+	}
+	h.WarmUp.Add("cards", tasks...)
 }
 
 // HandleWalkthroughs responds with the list of walkthroughs. A teacher also starts a class from this page.

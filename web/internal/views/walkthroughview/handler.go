@@ -94,6 +94,9 @@ func (h *Handler) ChapterPage() http.HandlerFunc {
 			p.Notices = append(p.Notices, page.Notice{Text: c.warning})
 		}
 		p.Preview = h.LinkPreview(p.Issue+": "+p.Heading, p.Summary, p.Stepping)
+		if next, ok := p.chapter.nextChapter(); ok {
+			h.warmUpChapter(next)
+		}
 		return p
 	}
 	return httpx.PageHandler(h.Env, httpx.Page[resolvedChapter]{

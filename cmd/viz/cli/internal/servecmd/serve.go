@@ -114,8 +114,14 @@ func (o *serveOptions) addProxies(text string) error {
 	return nil
 }
 
+// heapBallast is the size of a block that a server holds, but never uses. Go collects garbage whenever the heap has
+// doubled, and has no setting for its minimum. A fresh server has only a few MiB, so its first pages would spend a
+// third of their time collecting. A higher GOGC would also multiply the memory of large searches.
+const heapBallast = 32 << 20
+
 // serve runs a server until ctx ends. It calls the function ready with the links to its first page.
 func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger, ready func(pageLinks)) error {
+	defer runtime.KeepAlive(make([]byte, heapBallast))
 	devRoot, err := o.devRoot()
 	if err != nil {
 		return err
@@ -157,6 +163,7 @@ func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger
 		Sockets:      o.sockets,
 		Uploads:      o.uploadPolicy(listener.Addr(), p.Base),
 		LoopbackOnly: o.checksHost(listener.Addr()),
+		WarmUp:       true,
 	})
 	first := web.New(config)
 	path := p.Base.Path() + cmp.Or(o.firstPath, "/")

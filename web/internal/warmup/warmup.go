@@ -13,6 +13,10 @@ import (
 // time, and a browser on the same machine needs the processor to draw it.
 const quietTime = 250 * time.Millisecond
 
+// longQuietTime replaces quietTime once a request has met a task, until new tasks are added. Otherwise each click of a
+// reader who steps through a run would meet the next task.
+const longQuietTime = 1500 * time.Millisecond
+
 // A Task fills some caches, and must not panic. Its context ends as soon as a request arrives. It may then return an
 // error, and is run again later. What it cannot interrupt runs beside the request, so keep that part short.
 type Task func(context.Context) error
@@ -20,13 +24,15 @@ type Task func(context.Context) error
 // Worker runs one task at a time, while no request is being served. It is safe for concurrent use. A nil Worker does
 // nothing.
 type Worker struct {
-	running sync.WaitGroup // the goroutine that waits for quietTime, and then runs tasks
+	running sync.WaitGroup // the goroutine that waits for the delay, and then runs tasks
 
 	mu       sync.Mutex
 	added    map[string]bool    // by the keys of Add
 	pending  []Task             // the next one is last
 	requests int                // being served
 	stop     context.CancelFunc // interrupts the goroutine; nil if there is none
+	delay    time.Duration      // quietTime or longQuietTime
+	isBusy   bool               // a task runs, and no request has met it yet
 	isClosed bool
 }
 
@@ -45,6 +51,7 @@ func (w *Worker) Add(key string, tasks ...Task) {
 		return
 	}
 	w.added[key] = true
+	w.delay = quietTime
 	for _, task := range slices.Backward(tasks) {
 		w.pending = append(w.pending, task)
 	}
@@ -82,6 +89,10 @@ func (w *Worker) beginRequest() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.requests++
+	if w.isBusy {
+		w.delay = longQuietTime
+		w.isBusy = false
+	}
 	w.interrupt()
 }
 
@@ -107,21 +118,23 @@ func (w *Worker) startIfIdle() {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	w.stop = stop
+	delay := w.delay
 	w.running.Go(func() {
-		w.runTasks(ctx)
+		w.runTasks(ctx, delay)
 		stop()
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		w.stop = nil
+		w.isBusy = false
 		w.startIfIdle()
 	})
 }
 
-// runTasks waits for quietTime, and then runs tasks until there are none or ctx ends.
-func (w *Worker) runTasks(ctx context.Context) {
+// runTasks waits for the delay, and then runs tasks until there are none or ctx ends.
+func (w *Worker) runTasks(ctx context.Context, delay time.Duration) {
 	select {
 	case <-ctx.Done():
-	case <-time.After(quietTime):
+	case <-time.After(delay):
 	}
 	for ctx.Err() == nil {
 		task, position := w.takeNext()
@@ -142,6 +155,7 @@ func (w *Worker) takeNext() (task Task, position int) {
 	if len(w.pending) == 0 {
 		return nil, 0
 	}
+	w.isBusy = true
 	position = len(w.pending) - 1
 	task = w.pending[position]
 	w.pending = w.pending[:position]

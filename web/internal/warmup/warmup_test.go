@@ -105,6 +105,25 @@ func TestOrderOfTasks(t *testing.T) {
 	})
 }
 
+func TestSteppingReaderMeetsOneTask(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		attempts := 0
+		w := New()
+		w.Add("cards", func(ctx context.Context) error {
+			attempts++
+			return work(ctx, time.Hour)
+		})
+		for range 10 {
+			time.Sleep(time.Second)
+			serve(w, nil, 0, func() {})
+		}
+		w.Close()
+		if attempts != 1 {
+			t.Errorf("between ten clicks, the task begins %d times, want once", attempts)
+		}
+	})
+}
+
 func TestCloseEndsTheWork(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ended := 0

@@ -37,7 +37,11 @@ var audits = map[string]struct {
 	},
 	"hdds-16832": {
 		[]string{"cut=on", "crash=on", "decommission=on"},
-		map[string][]string{"catch-up": {"limit-already"}, "one-failure-tolerated": {"limit-waiting"}},
+		map[string][]string{
+			"catch-up":              {"limit-already"},
+			"one-failure-tolerated": {"limit-waiting"},
+			"no-unhandled-error":    {"limit-bootstrap"},
+		},
 	},
 	"hdds-16804": {
 		[]string{"time=on", "stale-leader=on", "net=queue", "terms=3"},

@@ -16,10 +16,11 @@ func hdds16832Report() *report {
 		scenario: hdds16832.Scenario(), startsServers: true,
 		fixes: []string{"add-always", "null-check"}, defaultLiveRuns: []string{"report", "patched"},
 		skippedPresets: map[string]string{
-			"report-scale":  "at that scale every OM takes snapshots by itself",
-			"rebootstrap":   "om1 lags without a partition; the run rebootstrap-cut has one",
-			"limit-waiting": "om3 lags without a partition; the run limit-waiting-timed has one",
-			"limit-already": "it needs Ratis 3.3.0",
+			"report-scale":    "at that scale every OM takes snapshots by itself",
+			"rebootstrap":     "om1 lags without a partition; the run rebootstrap-cut has one",
+			"limit-waiting":   "om3 lags without a partition; the run limit-waiting-timed has one",
+			"limit-already":   "it needs Ratis 3.3.0",
+			"limit-bootstrap": "the driver runs a bootstrap to its end, so nothing can overlap it",
 		},
 		standIns: []standIn{
 			{"rebootstrap", "rebootstrap-cut", "om1 lags because of a partition"},

@@ -41,7 +41,9 @@ func replacing(s *suite, version, other string) func(engine.Setup) (engine.Machi
 func TestOtherVersionsDisagree(t *testing.T) {
 	alike := map[string][]string{
 		// These are other ways to the same values.
-		"add-always": {"put-first"}, "null-check": {"catch-all"}, "term-check": {"ratis2-ready"},
+		"null-check": {"catch-all"}, "term-check": {"ratis2-ready"},
+		// With the patch, the null check acts only if a snapshot overlaps a bootstrap, which no run has.
+		"add-always": {"put-first", "add-always-null-check"},
 		// These add fixes for reads that the one run with the follow-up lacks.
 		"term-check-laf-reject": {"term-check-laf-reject-lease-fix", "all-four"},
 	}

@@ -58,7 +58,7 @@ func TestEachFailureWithThePatchHasItsFollowUp(t *testing.T) {
 			"follower-read": inOrder, "limit-follower": inOrder, "limit-terms": inOrder,
 			"surviving-run": none, "stuck": none, "limit-election": none,
 		},
-		"hdds-16832": {"limit-already": none, "limit-waiting": none},
+		"hdds-16832": {"limit-already": none, "limit-waiting": none, "limit-bootstrap": "patch + null check"},
 		"hdds-16804": {"limit": none},
 		"hdds-16810": {
 			"repaired": both, "b-min": both, "limit": both, "limit-order": both, "limit-escape": both,

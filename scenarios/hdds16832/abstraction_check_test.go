@@ -72,6 +72,16 @@ func TestLargeAbstractionHasTheBug(t *testing.T) {
 	}
 }
 
+// No proof with overlap=on can be stored, because the assumptions of the argument fail there.
+func TestAbstractionRefusesOverlap(t *testing.T) {
+	for words, want := range map[string]engine.Outcome{allPatched: engine.Holds, allPatched + " overlap=on": engine.Broken} {
+		r := explore.Search(t.Context(), engine.Compile(boundedModel(t, words, 4).abstractModel()), explore.Options{})
+		if a, _ := r.Answer("abstraction-applies"); a.Verdict != want {
+			t.Errorf("%s: abstraction-applies is %s, want %s", words, a.Verdict, want)
+		}
+	}
+}
+
 func TestUnsoundAbstractionIsNoticed(t *testing.T) {
 	type abstract = engine.Model[state]
 	find := func(a *abstract, name string) *action {

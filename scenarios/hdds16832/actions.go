@@ -107,7 +107,7 @@ func (m *model) blocksTakeSnapshot(s *state, at engine.At) engine.Reason {
 	if why := s.ring.BlocksLead(x); !why.Well() {
 		return why
 	}
-	if why := s.blocksWhileChanging(); !why.Well() {
+	if why := m.blocksOverlap(s); !why.Well() {
 		return why
 	}
 	if since := m.logIndex(n, o.applied) - m.logIndex(n, n.Snapshot); since < m.snapshotThreshold {

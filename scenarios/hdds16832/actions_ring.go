@@ -140,6 +140,26 @@ func (s *state) blocksWhileChanging() engine.Reason {
 	return engine.Reason{}
 }
 
+// blocksOverlap is blocksWhileChanging for an election or a snapshot. With overlap=on, those wait only for a
+// decommission.
+func (m *model) blocksOverlap(s *state) engine.Reason {
+	if m.allowsOverlap && s.lastChangeAddsMember() {
+		return engine.Reason{}
+	}
+	return s.blocksWhileChanging()
+}
+
+// lastChangeAddsMember reports whether the last change of members in the leader's log is a bootstrap.
+func (s *state) lastChangeAddsMember() bool {
+	l := s.leader()
+	if l < 0 {
+		return false
+	}
+	before := s.ring[l]
+	before.Last = max(before.Changed()-1, 0)
+	return s.ring[l].Members().Len() > before.Members().Len()
+}
+
 // blocksElect requires the votes of a majority, from the OMs that the candidate reaches. The model
 // also needs a term to spare, and room for the startup entry.
 func (m *model) blocksElect(s *state, at engine.At) engine.Reason {
@@ -147,7 +167,7 @@ func (m *model) blocksElect(s *state, at engine.At) engine.Reason {
 	if why := s.blocksUnlessUp(x); !why.Well() {
 		return why
 	}
-	if why := s.blocksWhileChanging(); !why.Well() {
+	if why := m.blocksOverlap(s); !why.Well() {
 		return why
 	}
 	if why := s.ring.BlocksElect(x, s.reachableFrom(x)); !why.Well() {

@@ -95,6 +95,9 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 		}
 		return scene.Harm.If(c.IsBroken("provider-mirrors-peers"))
 	})
+	if o.hasDroppedSource() {
+		markRemovedPeer(&provider, omTitles[o.install.From], scene.Cause.If(blame.install == scene.Harm))
+	}
 	namePeersInOneLine(&peers)
 	namePeersInOneLine(&provider)
 	install := o.install.Draw(&m.rules[x], blame.install)
@@ -137,6 +140,13 @@ func drawData(s *state, x int8, writes scene.Place) scene.Place {
 	place := scene.ValuePlace("Data", item)
 	place.Compare = scene.CompareNever
 	return place
+}
+
+// markRemovedPeer draws a peer that a list has lost as missing, and not as one that is unknown yet.
+func markRemovedPeer(list *scene.Place, title string, flag scene.Flag) {
+	item := &list.Items[slices.IndexFunc(list.Items, func(item scene.Item) bool { return item.Text == title })]
+	item.Sub = "removed"
+	item.Flag = flag
 }
 
 // namePeersInOneLine shortens each peer in a list to one line, such as "om2", or "no om2" if it is missing. A peer
@@ -216,7 +226,7 @@ func (m *model) failureAndCauseFlags(s *state, x int8, c scene.Context) omFlags 
 		b.commit = scene.Harm.If(hangs)
 		return b
 	}
-	b.strandedByProvider = s.needsCheckpoint(x) && !o.members.Provider.Has(l) && len(c.Broken) > 0
+	b.strandedByProvider = s.needsCheckpoint(x) && o.missingPeers().Has(l) && len(c.Broken) > 0
 	stuck := c.IsBroken("catch-up") && (s.needsCheckpoint(x) || s.ring.Orphan(l, x, m.previousEntry(s, l)))
 	failure := scene.Harm.If(stuck || b.strandedByProvider)
 	lacksWrites := s.countWrites(x) < s.countWrites(l)

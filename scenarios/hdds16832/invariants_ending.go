@@ -3,6 +3,7 @@ package hdds16832
 import (
 	"interleave/engine"
 	"interleave/engine/ozone/ha"
+	"interleave/engine/ozone/raft"
 	"interleave/scenarios/kit"
 )
 
@@ -22,14 +23,17 @@ func (n narrator) isRestored(at engine.Moment) bool {
 	return o.applied >= source.applied && !o.install.Busy(&n.rules[x])
 }
 
-// knownLimit returns the preset of the known limitation that a run shows, or "". Both known limitations leave an OM
-// behind, so the state of its install tells them apart.
+// knownLimit returns the preset of the known limitation that a run shows, or "". Each of them leaves an OM behind,
+// at least for a while, so the state of its install tells them apart.
 func (n narrator) knownLimit(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
 	x := victim(at)
 	l := s.leader()
-	if x < 0 || n.lacksLeader(s, x) || at.Rule == "no-unhandled-error" {
+	if x < 0 || n.lacksLeader(s, x) {
 		return ""
+	}
+	if at.Rule == "no-unhandled-error" {
+		return kit.Only(failsOnOldConfiguration(at), "limit-bootstrap")
 	}
 	switch notifies := s.ring.BlocksNotify(l, x, n.previousEntry(s, l)).Well(); {
 	case n.waitsInVain(s, l, x):
@@ -40,7 +44,17 @@ func (n narrator) knownLimit(at engine.Moment) string {
 	return ""
 }
 
-// isOtherProblem reports whether a failure is a known limitation, both of which are in Ratis.
+// failsOnOldConfiguration reports whether the failure is an install that throws because the OM has removed the
+// leader from its peers.
+func failsOnOldConfiguration(at engine.Moment) bool {
+	if at.Rule != "no-unhandled-error" {
+		return false
+	}
+	x := victim(at)
+	return x >= 0 && stateAt(at, at.Harm).oms[x].hasDroppedSource()
+}
+
+// isOtherProblem reports whether a failure is a known limitation. None of them has the ticket's cause.
 func (n narrator) isOtherProblem(at engine.Moment) bool { return n.knownLimit(at) != "" }
 
 // describeStall names an OM that rejects entries until a notification that its leader does not send.
@@ -73,16 +87,28 @@ func victim(at engine.Moment) int8 {
 	})
 }
 
-// lacksLeader reports whether an OM needs a checkpoint, and cannot download from the OM that it has to ask.
+// lacksLeader reports whether an OM needs a checkpoint, and has the ticket's defect: the OM that it has to ask is one
+// of its peers, but is missing from its snapshot provider. No retry repairs that.
 func (m *model) lacksLeader(s *state, x int8) bool {
 	if x < 0 {
 		return false
 	}
 	o := &s.oms[x]
+	missing := o.missingPeers()
 	if o.install.Status == ha.Failed {
-		return !o.members.Provider.Has(o.install.From)
+		return missing.Has(o.install.From)
 	}
-	return m.mustInstall(s, x) && o.install.Status != ha.Downloaded && !o.members.Provider.Has(s.leader())
+	return m.mustInstall(s, x) && o.install.Status != ha.Downloaded && missing.Has(s.leader())
+}
+
+// missingPeers returns the peers of the OM that its snapshot provider lacks.
+func (o *ozoneManager) missingPeers() raft.Peers { return o.members.Nodes &^ o.members.Provider }
+
+// hasDroppedSource reports whether the OM is in an install, and the leader that asked for it is no longer its peer.
+// The notification has added that peer, so an old configuration entry has removed it since.
+func (o *ozoneManager) hasDroppedSource() bool {
+	isAsked := o.install.Status == ha.Queued || o.install.Status == ha.Failed
+	return isAsked && !o.members.Nodes.Has(o.install.From)
 }
 
 // firstOM returns the first OM that passes a test, or -1.

@@ -27,8 +27,8 @@ func TestLargeAfterTheWorkaround(t *testing.T) {
 	s := hdds16832.Scenario()
 	for _, c := range []struct{ set, events string }{
 		// a, b and c are a ring, then a goes down and comes back.
-		{"shipped-crash", unpatchedRing + ".cx1.rs1"},
-		{"shipped-rebootstrap", unpatchedRing + ".dc2.r1-3.c1.l3.cf1.cf3.bs2.r1-3.r1-2.r1-2.r1-2.r1-2.r1-2.c1.l2.l3.cf1.cf3.cf2.cf2.cf2.cf2.cf2"},
+		{"shipped-crash", threeOMs + ".cx1.rs1"},
+		{"shipped-rebootstrap", threeOMs + ".dc2.r1-3.c1.l3.cf1.cf3.bs2.r1-3.r1-2.r1-2.r1-2.r1-2.r1-2.c1.l2.l3.cf1.cf3.cf2.cf2.cf2.cf2.cf2"},
 	} {
 		setup, err := s.Setup(c.set)
 		if err != nil {
@@ -51,8 +51,6 @@ func TestLargeAfterTheWorkaround(t *testing.T) {
 		}
 	}
 }
-
-const unpatchedRing = "st1.bs2.r1-2.r1-2.c1.l2.cf1.cf2.cf2.bs3.r1-2.r1-3.r1-3.r1-3.c1.l2.l3.cf1.cf2.cf3.cf3.cf3"
 
 // TestLargeMatrix compares verdicts.txt with new searches. -update writes it.
 func TestLargeMatrix(t *testing.T) { enginetest.Verdicts(t, hdds16832.Scenario()) }

@@ -1,5 +1,3 @@
-//go:build long
-
 package hdds16832
 
 import (
@@ -8,92 +6,107 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/explore/results"
+	"interleave/scenarios/internal/abstractiontest"
+	"interleave/scenarios/kit"
 )
 
-// TestLargeElectionDuringBootstrap checks a case that the model leaves out: om1 loses the lead before
-// it has committed the entry that adds om2. It then creates its snapshot provider as a follower, so
-// the patch works as in any other run.
-func TestLargeElectionDuringBootstrap(t *testing.T) {
-	for name, want := range map[string]engine.Outcome{"shipped": engine.Broken, "patched": engine.Holds} {
-		setup, _ := Scenario().Named(name)
-		m := newModel(setup)
-		result := explore.Search(t.Context(), withOverlaps(m, "elect"), explore.Options{})
-		t.Logf("%s: %d states", name, result.States)
-		if a, _ := result.Answer("deposed-early"); !a.Found() {
-			t.Errorf("%s: om1 never loses the lead that early", name)
-		}
-		for _, property := range []string{"provider-mirrors-peers", "no-unhandled-error", "catch-up"} {
-			if a, _ := result.Answer(property); a.Verdict != want {
-				t.Errorf("%s: %s is %s after %s, want %s", name, property, a.Verdict, setup.Scenario().Codes(a.Schedule), want)
-			}
-		}
-	}
-}
-
-// TestLargeInstallDuringBootstrap lets writes and snapshots overlap a bootstrap, too. A patched OM can
-// then fail an install, but it still catches up, because each notification updates its peers.
-func TestLargeInstallDuringBootstrap(t *testing.T) {
-	for name, want := range map[string]engine.Outcome{"shipped": engine.Broken, "patched": engine.Holds} {
-		result := explore.Search(t.Context(), withOverlappingInstalls(name), explore.Options{})
-		t.Logf("%s: %d states", name, result.States)
-		if a, _ := result.Answer("catch-up"); a.Verdict != want {
-			t.Errorf("%s: catch-up is %s after %s, want %s", name, a.Verdict, Scenario().Codes(a.Schedule), want)
-		}
-	}
-}
-
-func TestEachNotificationUpdatesPeers(t *testing.T) {
-	// om2 has the entry that adds the leader om3, but has not applied it.
-	const unapplied = "st1.bs2.r1-2.r1-2.c1.l2.cf1.cf2.cf2.bs3.r1-2.r1-3.r1-3.r1-3.el3.r3-1.c3.l1.cf1.cf1.cf3.cf3.cf3.cf3.sn3.n3-2.in2"
-	// After the notification, om3 applies an old configuration, which lacks the leader om2.
-	const outdated = "st1.bs2.r1-2.r1-2.el2.r2-1.c2.l1.cf1.cf2.cf2.bs3.r2-3.l3.cf2.sn2.n2-3.cf3.in3"
-	for _, c := range []struct {
-		events    string
-		om        int8
-		downloads bool
-	}{{unapplied, om2, true}, {outdated, om3, false}, {outdated + ".if3.n2-3.in3", om3, true}} {
-		schedule, unknown := Scenario().Schedule(c.events)
-		last := engine.Replay(withOverlappingInstalls("patched"), schedule).Steps[len(schedule)]
-		if unknown != nil || !last.Happened() {
-			t.Fatalf("%s is infeasible: %v %s", c.events, unknown, last.Reason)
-		}
-		if install := last.State.(state).oms[c.om].install; (install.Index > 0) != c.downloads {
-			t.Errorf("after %s, the install is %+v, want a download: %v", c.events, install, c.downloads)
-		}
-	}
-}
-
-// withOverlappingInstalls returns a declared setup's machine with 5 entries, in which all that leads
-// to an install can happen during a bootstrap.
-func withOverlappingInstalls(name string) engine.Machine {
-	setup, _ := Scenario().Named(name)
-	m := newModel(setup)
-	m.maxEntries = 5
-	return withOverlaps(m, "elect", "write", "snapshot")
-}
-
-// withOverlaps returns m's machine, in which the named actions need not wait for a bootstrap to end.
-func withOverlaps(m *model, names ...string) engine.Machine {
+// searchOverlap searches a setup with overlap=on for one invariant. edit may change the actions first.
+func searchOverlap(t *testing.T, words string, edit func([]action), invariant func(*model, *state) engine.Reason) explore.Answer {
+	t.Helper()
+	m := newModel(abstractiontest.Setup(t, Scenario(), words+" overlap=on"))
 	actions := m.withWording(m.actions())
-	for i, a := range actions {
-		if !slices.Contains(names, a.Name) {
-			continue
-		}
-		actions[i].Unless = func(s *state, at engine.At) engine.Reason {
-			settled := *s
-			for x := range settled.oms {
-				settled.oms[x].lastConfApplied = m.maxEntries
+	edit(actions)
+	check := func(s *state) engine.Reason { return invariant(m, s) }
+	machine := engine.Compile(engine.Model[state]{
+		Init:       m.initialState(),
+		Actions:    actions,
+		Names:      reasonNames(),
+		Panels:     m.panels(),
+		Filter:     engine.Filter[state]{Facts: m.filterFacts, Needs: factsNeededByEvent},
+		Properties: []engine.Property[state]{engine.Always("tested", "The invariant of the test", check)},
+	})
+	a, _ := explore.Search(t.Context(), machine, explore.Options{}).Answer("tested")
+	return a
+}
+
+// Check has one row for the exception that survives the patch, so no other mechanism may throw it.
+func TestOnlyOldConfigurationThrowsWithPatch(t *testing.T) {
+	knowsSourceUnlessDropped := func(m *model, s *state) engine.Reason {
+		for x := range int8(oms) {
+			o := &s.oms[x]
+			isQueued := o.install.BlocksRun().Well()
+			if isQueued && !o.members.Provider.Has(o.install.From) && !o.hasDroppedSource() {
+				return engine.Because("{0:om} lacks the leader for another reason", int(x))
 			}
-			return a.Unless(&settled, at)
+		}
+		return engine.Reason{}
+	}
+	for words, want := range map[string]engine.Outcome{"shipped": engine.Broken, "patched": engine.Holds} {
+		if a := searchOverlap(t, words, func([]action) {}, knowsSourceUnlessDropped); a.Verdict != want {
+			t.Errorf("%s: the invariant is %s after %s, want %s", words, a.Verdict, Scenario().Codes(a.Schedule), want)
 		}
 	}
-	deposedEarly := engine.Reachable("deposed-early", "om2 leads before om1 has committed its entry", func(s *state) engine.Reason {
-		if s.leader() == om2 && s.ring[om1].Commit < s.ring[om1].Changed() && !s.oms[om1].members.HasProvider {
-			return engine.Reason{}
+}
+
+// The condition of that row names only the log purge. The exception needs no election during the bootstrap.
+func TestExceptionNeedsOverlappingSnapshot(t *testing.T) {
+	for waiting, want := range map[string]engine.Outcome{"elect": engine.Broken, "snapshot": engine.Holds} {
+		makeWait := func(actions []action) {
+			a := &actions[slices.IndexFunc(actions, func(a action) bool { return a.Name == waiting })]
+			blocks := a.Unless
+			a.Unless = func(s *state, at engine.At) engine.Reason {
+				if why := s.blocksWhileChanging(); !why.Well() {
+					return why
+				}
+				return blocks(s, at)
+			}
 		}
-		return engine.Because("not yet")
-	})
-	return engine.Compile(engine.Model[state]{
-		Init: m.initialState(), Actions: actions, Properties: append(m.properties(), deposedEarly), Names: reasonNames(), Panels: m.panels(),
-	})
+		if a := searchOverlap(t, "patched", makeWait, (*model).installErrorsAreHandled); a.Verdict != want {
+			t.Errorf("if %s waits for a bootstrap, no-unhandled-error is %s, want %s", waiting, a.Verdict, want)
+		}
+	}
+}
+
+// Unpatched, the setting allows both causes of the exception. A run names the one that it has.
+func TestEndingTellsCausesApart(t *testing.T) {
+	s := Scenario()
+	for _, c := range []struct{ preset, setup, wantLimit string }{
+		{preset: "report", setup: "cut=on overlap=on", wantLimit: ""},
+		{preset: "limit-bootstrap", setup: "overlap=on", wantLimit: "limit-bootstrap"},
+		{preset: "limit-bootstrap", setup: "patched overlap=on", wantLimit: "limit-bootstrap"},
+	} {
+		setup := abstractiontest.Setup(t, s, c.setup)
+		_, events, _ := s.Preset(c.preset)
+		trace := engine.Replay(setup.Machine(), events)
+		m := newModel(setup)
+		failure := kit.FirstStep(trace, func(s *state) bool { return !m.installErrorsAreHandled(s).Well() })
+		if failure < 0 {
+			t.Fatalf("%s with %s throws no exception", c.preset, c.setup)
+		}
+		at := engine.Moment{Trace: trace, Step: failure, Harm: failure, Rule: "no-unhandled-error", Acts: -1}
+		if got := s.Ending(setup).Limit(at); got != c.wantLimit {
+			t.Errorf("%s with %s shows the known limitation %q, want %q", c.preset, c.setup, got, c.wantLimit)
+		}
+		hasTicketCause := c.wantLimit == ""
+		if got := (narrator{m}).whyStuck(at) == lacksFirstPeer; got != hasTicketCause {
+			t.Errorf("%s with %s names the ticket's cause: %v, want %v", c.preset, c.setup, got, hasTicketCause)
+		}
+		if got := findRace(at).Step > 0; got != hasTicketCause {
+			t.Errorf("%s with %s offers the ticket's race: %v, want %v", c.preset, c.setup, got, hasTicketCause)
+		}
+	}
+}
+
+// The abstraction proves no-unhandled-error, which the setting violates.
+func TestNoProofCoversOverlap(t *testing.T) {
+	s := Scenario()
+	for _, words := range []string{"patched cut=on", "a=add-always cut=on"} {
+		if _, ok := results.FindProof(abstractiontest.Setup(t, s, words)); !ok {
+			t.Errorf("%s has no proof, want one", words)
+		}
+		if _, ok := results.FindProof(abstractiontest.Setup(t, s, words+" overlap=on")); ok {
+			t.Errorf("%s overlap=on has a proof, want none", words)
+		}
+	}
 }

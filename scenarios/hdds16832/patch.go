@@ -9,25 +9,31 @@ import (
 
 // diffs holds the source diffs of the patch, and of the null check. Package ha records their calls.
 var diffs = map[string][]engine.Hunk{
-	"add-always": {{Function: "addOMNodeToPeers", Lines: []string{
+	"add-always":            {patchHunk},
+	"null-check":            {nullCheckHunk},
+	"add-always-null-check": {patchHunk, nullCheckHunk},
+}
+
+var (
+	patchHunk = engine.Hunk{Function: "addOMNodeToPeers", Lines: []string{
 		"create |   if no provider: provider = copy(peers)",
 		"else   | - else: provider.add(node)",
 		"always | + provider.add(node)",
 		"peers  |   peers.add(node)",
-	}}},
-	"null-check": {{Function: "downloadSnapshot", Lines: []string{
+	}}
+	nullCheckHunk = engine.Hunk{Function: "downloadSnapshot", Lines: []string{
 		"get      |   node = provider.get(leader)",
 		"null     | + if node == null: throw IOException",
 		"download |   download the checkpoint from node",
-	}}},
-}
+	}}
+)
 
 // findRace returns the race behind a failure: a leader that om1's snapshot provider lacks purges its log before
 // om1 has caught up.
 func findRace(at engine.Moment) engine.Race {
 	failed := engine.StateAt[state](at.Trace, at.Harm)
 	l := failed.leader()
-	if l <= om1 || failed.oms[om1].members.Provider.Has(l) {
+	if l <= om1 || failed.oms[om1].members.Provider.Has(l) || failsOnOldConfiguration(at) {
 		return engine.Race{}
 	}
 	purgedAt := func(step int) int8 { return engine.StateAt[state](at.Trace, step).ring[l].Purged }

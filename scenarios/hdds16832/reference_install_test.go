@@ -1,6 +1,9 @@
 package hdds16832_test
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 func (r *reference) doInstall(key, x string) bool {
 	o := r.om[x]
@@ -31,7 +34,7 @@ func (r *reference) doInstall(key, x string) bool {
 func (r *reference) download(x string) {
 	o := r.om[x]
 	src := r.om[o.source]
-	handled := r.set[x] == "null-check" || r.set[x] == "catch-all"
+	handled := strings.HasSuffix(r.set[x], "null-check") || r.set[x] == "catch-all"
 	switch {
 	case o.provider != nil && !o.provider[o.source] && !handled:
 		o.install = "failed" // of a NullPointerException

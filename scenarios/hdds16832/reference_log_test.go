@@ -119,7 +119,7 @@ func (r *reference) snapshot(x string) bool {
 	if r.set["scale"] == "report" {
 		size = 50
 	}
-	if o.role != "LEADER" || r.changing() || r.index(o, o.applied)-r.index(o, o.snap) < size {
+	if o.role != "LEADER" || r.waits() || r.index(o, o.applied)-r.index(o, o.snap) < size {
 		return false
 	}
 	upto := o.applied

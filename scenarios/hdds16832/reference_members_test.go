@@ -67,7 +67,7 @@ func (r *reference) addPeer(name, n string) {
 	if fresh {
 		o.provider = maps.Clone(o.peers)
 	}
-	if !fresh || r.set[name] == "add-always" {
+	if !fresh || strings.HasPrefix(r.set[name], "add-always") {
 		o.provider[n] = true
 	}
 	o.peers[n] = true

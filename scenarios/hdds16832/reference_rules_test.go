@@ -73,6 +73,12 @@ func (r *reference) changing() bool {
 	return false
 }
 
+// waits: an election or a snapshot has to wait for a change of the ring.
+func (r *reference) waits() bool {
+	mayOverlap := r.set["overlap"] == "on" && r.joined
+	return r.changing() && !mayOverlap
+}
+
 // changeable: a new ring needs every OM of the old one, and room for the entry.
 func (r *reference) changeable() bool {
 	l := r.leader()
@@ -110,6 +116,7 @@ func (r *reference) doRing(key, x string) bool {
 			return false
 		}
 		r.config[x] = true
+		r.joined = true
 		r.start(x, true)
 		ring := append(strings.Fields(r.om[l].ring()), x)
 		slices.Sort(ring)
@@ -119,8 +126,11 @@ func (r *reference) doRing(key, x string) bool {
 			return false
 		}
 		delete(r.config, x)
+		r.joined = false
 		r.om[x] = refNothing()
 		r.om[x].cut = o.cut
+		r.om[x].tries = o.tries // both count over the whole run
+		r.om[x].lines = o.lines
 		r.om[l].log = append(r.om[l].log, refEntry{r.om[l].term, "a c"})
 	case "el":
 		return r.elect(x)
@@ -142,7 +152,7 @@ func (r *reference) doRing(key, x string) bool {
 // elect: whoever is reached takes the term; who votes has no newer log.
 func (r *reference) elect(x string) bool {
 	o := r.om[x]
-	if o.state != "UP" || o.role == "LEADER" || !refIn(x, o.ring()) || r.changing() || len(o.log) >= r.room {
+	if o.state != "UP" || o.role == "LEADER" || !refIn(x, o.ring()) || r.waits() || len(o.log) >= r.room {
 		return false
 	}
 	votes := refSet(x)

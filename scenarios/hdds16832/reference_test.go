@@ -45,13 +45,14 @@ type reference struct {
 	names  []string
 	om     map[string]*refOM
 	config map[string]bool
+	joined bool // the last command of an administrator was a bootstrap
 	room   int
 	terms  int
 }
 
 func newReference(set map[string]string) enginetest.Reference {
 	r := &reference{set: set, names: []string{"a", "b", "c"}, om: map[string]*refOM{}, config: refSet("a"), room: 6, terms: 2}
-	if set["crash"] == "on" {
+	if set["crash"] == "on" || set["overlap"] == "on" {
 		r.room = 5
 	}
 	if set["peers"] == "config" {

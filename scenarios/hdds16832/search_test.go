@@ -41,6 +41,8 @@ func TestEquivalentVersions(t *testing.T) {
 		{a: "null-check", b: "catch-all", same: true},
 		{a: "shipped", b: "null-check", same: false},
 		{a: "shipped", b: "add-always", same: false},
+		{a: "add-always", b: "add-always-null-check", same: false},
+		{a: "null-check", b: "add-always-null-check", same: false},
 	} {
 		same := true
 		for input := 0; same && input < inputs; input++ {

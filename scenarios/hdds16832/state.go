@@ -59,6 +59,7 @@ type model struct {
 	startsAlone        bool // om1 starts alone, and the others are bootstrapped
 	allowsDecommission bool // of om2
 	allowsPartitions   bool
+	allowsOverlap      bool // of an election or a snapshot with a bootstrap
 	// notifiesForPrevious is RATIS-2487: a leader also asks for an install if it has purged the entry
 	// before the one that a follower needs.
 	notifiesForPrevious bool
@@ -77,6 +78,7 @@ func newModel(u engine.Setup) *model {
 		startsAlone:         u.Is("peers", "alone"),
 		allowsDecommission:  u.Is("decommission", "on"),
 		allowsPartitions:    u.Is("cut", "on"),
+		allowsOverlap:       u.Is("overlap", "on"),
 		notifiesForPrevious: !u.Is("ratis", "3-2-1"),
 		sparesInstalled:     u.Is("ratis", "3-3-1"),
 	}
@@ -92,7 +94,7 @@ func newModel(u engine.Setup) *model {
 		m.maxTerms = 3
 	case !m.startsAlone:
 		m.maxEntries = 4
-	case u.Is("crash", "on"):
+	case u.Is("crash", "on"), m.allowsOverlap:
 		m.maxEntries = 5
 	}
 	for i := range m.rules {
@@ -109,6 +111,8 @@ func versionOf(key string) ha.Version {
 		"put-first":  {PutsFirst: true},
 		"null-check": {ChecksNull: true},
 		"catch-all":  {CatchesAll: true},
+
+		"add-always-null-check": {AddsAlways: true, ChecksNull: true},
 	}[key]
 }
 

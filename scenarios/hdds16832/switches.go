@@ -42,6 +42,14 @@ func versions() []engine.Option {
 			Closes: "the unhandled NullPointerException",
 			Leaves: "the snapshot provider still lacks the peer. This way is not in the ticket",
 		},
+		{
+			Key:      "add-always-null-check",
+			Title:    "patch + null check",
+			Note:     "the patch, and the null check that the ticket mentions",
+			Closes:   "the same as the patch, and the unhandled NullPointerException after an old configuration has removed the leader",
+			Leaves:   "that install still fails, and the leader has to notify the OM again",
+			HasPatch: true,
+		},
 	}
 }
 
@@ -81,5 +89,6 @@ func settings() []engine.Switch {
 		kit.OnOff("decommission", "decommissioning", "om2 may be decommissioned and bootstrapped again, which adds it to the snapshot provider"),
 		kit.OnOff("cut", "partitions", "an OM may be partitioned from the others, and there is room for more entries"),
 		kit.OnOff("crash", "crashes", "an OM may crash and restart"),
+		kit.OnOff("overlap", "overlap with a bootstrap", "an election and a Ratis snapshot need not wait until a bootstrap is complete"),
 	}
 }

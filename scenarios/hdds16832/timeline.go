@@ -18,7 +18,7 @@ func (m *model) timeline() engine.Timeline[state] {
 		KeyEvent: m.keyEvent, MessageLabel: m.messageLabel,
 		Window:   "defect: the snapshot provider lacks a peer",
 		Nodes:    omArgs,
-		InWindow: func(s *state, x int8) bool { return s.oms[x].members.Nodes&^s.oms[x].members.Provider != 0 },
+		InWindow: func(s *state, x int8) bool { return s.oms[x].missingPeers() != 0 },
 		Values: []engine.MainValue{
 			{Key: "applied", Label: "Applied index"}, {Key: "provider", Label: "Peers of the snapshot provider"},
 			{Key: "purged", Label: "Log purged up to"}, {Key: "install", Label: "Checkpoint install"},
@@ -35,6 +35,14 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "start" && m.startsAlone:
 		key.Name = "Starts alone"
 		key.Caption = name + " starts as the only OM"
+	case t.Action == "bootstrap" && m.allowsOverlap:
+		key.Name = "Joins"
+		key.Caption = name + "’s bootstrap begins"
+	case t.Action == "conf" && is.hasDroppedSource() && !was.hasDroppedSource():
+		source := omTitles[is.install.From]
+		key.Name = "Removes " + source
+		key.Caption = name + " applies an old configuration, and removes " + source + " from its provider"
+		key.Subject = key.Node + "/provider"
 	case t.Action == "conf" && x == om1: // only om1 can have started without a snapshot provider
 		for _, peer := range omArgs {
 			if is.members.Nodes.Has(peer.N) && !was.members.Nodes.Has(peer.N) {

@@ -154,6 +154,8 @@ func (n narrator) warnOfFailure(at engine.Moment) string {
 func (n narrator) failureEffect(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	switch x := victim(at); {
+	case failsOnOldConfiguration(at):
+		return "The download ends in a NullPointerException. The next notification adds the leader again, so a retry can succeed."
 	case n.lacksLeader(s, x) && s.oms[x].install.From != s.leader():
 		return "The download from the former leader ends in a NullPointerException."
 	case n.lacksLeader(s, x):
@@ -190,8 +192,9 @@ func (n narrator) whyStuck(at engine.Moment) string {
 		return lacksFirstPeer
 	}
 	return map[string]string{
-		"limit-waiting": "After a checkpoint install, unless it threw an exception, an OM rejects entries until the next notification. A new leader that still has those entries sends no notification.",
-		"limit-already": "The leader has purged the last entry that an OM has, so it tells that OM to install a checkpoint. The OM is as far as that checkpoint already, and the leader asks again.",
+		"limit-waiting":   "After a checkpoint install, unless it threw an exception, an OM rejects entries until the next notification. A new leader that still has those entries sends no notification.",
+		"limit-bootstrap": "A new OM applies an old configuration entry after the leader's notification. That entry lacks the leader, so the OM removes the leader from its peers and from its snapshot provider.",
+		"limit-already":   "The leader has purged the last entry that an OM has, so it tells that OM to install a checkpoint. The OM is as far as that checkpoint already, and the leader asks again.",
 	}[n.knownLimit(at)]
 }
 
@@ -216,7 +219,7 @@ func (n narrator) describeMissingPeer(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	for x := range int8(oms) {
 		o := &s.oms[x]
-		if missing := firstOM((o.members.Nodes &^ o.members.Provider).Has); o.process == up && o.members.Raft.Has(x) && missing >= 0 {
+		if missing := firstOM(o.missingPeers().Has); o.process == up && o.members.Raft.Has(x) && missing >= 0 {
 			return "the snapshot provider of " + omTitles[x] + " lacks " + omTitles[missing]
 		}
 	}
@@ -272,6 +275,8 @@ func (n narrator) describeSkippedEvent(at engine.Moment) string {
 		return omTitles[x] + " has downloaded the checkpoint, and has no error to log"
 	case s.oms[x].install.Status == ha.Downloaded:
 		return omTitles[x] + " has the checkpoint already, and needs no second try"
+	case s.oms[x].install.Status == ha.Unavailable && event.Action == "install-failed" && !n.lacksLeader(s, x):
+		return omTitles[x] + " has handled the error, so Ratis has no exception to log"
 	case n.mustInstall(s, x) && n.lacksLeader(s, x):
 		return omTitles[x] + " has no checkpoint, and is still behind"
 	}

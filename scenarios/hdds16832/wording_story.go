@@ -55,6 +55,10 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 	case n.knownLimit(at) == "limit-already":
 		words.Why = "The leader has purged " + name + "’s last entry, so it offers only a checkpoint. " +
 			name + " is that far already, and the leader offers it again."
+	case failsOnOldConfiguration(at):
+		words.Why = name + " is new, and applied an old configuration that lacks the leader. So it removed the leader from its provider. " +
+			"The model omits steps that may prevent this on real Ozone."
+		words.Impact = "The next notification adds the leader again, so a retry can succeed."
 	}
 	return words
 }
@@ -64,6 +68,20 @@ func endsWithoutCommits(t engine.Trace) bool {
 	return slices.ContainsFunc(t.Broken(t.Len()), func(v engine.PropertyStatus) bool { return v.Property == "one-failure-tolerated" })
 }
 
+// handlesDroppedSource reports whether some OM handles the error of an install from a leader that it has removed.
+func handlesDroppedSource(t engine.Trace) bool {
+	for step := 1; step <= t.Len(); step++ {
+		before := engine.StateAt[state](t, step-1)
+		after := engine.StateAt[state](t, step)
+		for x := range oms {
+			if before.oms[x].hasDroppedSource() && after.oms[x].install.Status == ha.Unavailable {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 func summarizeGoodEnd(at engine.Moment) (words engine.Synopsis) {
 	s := stateAt(at, at.Step)
 	hasInstalled := kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[om1].install.Status == ha.Installed }) >= 0
@@ -71,6 +89,8 @@ func summarizeGoodEnd(at engine.Moment) (words engine.Synopsis) {
 	hasCaughtUp := hasInstalled && s.leader() >= 0 && s.oms[om1].applied >= s.oms[s.leader()].applied
 	if hasCaughtUp && at.Rule != "provider-mirrors-peers" { // with only that defect, om1 catches up unpatched too
 		words.Outcome = "om1 catches up"
+	} else if handlesDroppedSource(at.Trace) && at.Rule != "provider-mirrors-peers" {
+		words.Outcome = "error is handled"
 	} else if isComplete {
 		words.Outcome = "provider has all peers"
 	}

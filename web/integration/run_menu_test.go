@@ -145,7 +145,7 @@ func TestMenuCallsAVersionAsItsNodesDo(t *testing.T) {
 }
 
 // otherBugs lists, by report, the presets that fail in the same way with and without the patch, because of another bug.
-var otherBugs = map[string][]string{"hdds-16832": {"limit-waiting", "limit-already"}}
+var otherBugs = map[string][]string{"hdds-16832": {"limit-waiting", "limit-already", "limit-bootstrap"}}
 
 func menuEntryOf(report, preset string) menuEntry {
 	entries := menuEntries(engine.Find(listed(), report))

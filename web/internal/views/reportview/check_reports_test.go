@@ -95,37 +95,35 @@ func TestLaterWritesOf17458WaitInTheModelOnly(t *testing.T) {
 	}
 }
 
-func TestOverlapOf16832IsAFindingAndABound(t *testing.T) {
-	const exception, overlap = "NullPointerException", "during a bootstrap"
+// The exception that survives the patch of HDDS-16832 is another bug with a run, and the null check handles it.
+func TestOverlapOf16832IsAnotherBug(t *testing.T) {
+	const preset = "limit-bootstrap"
 	v := checkOf(t, "hdds-16832")
-	points := v.Answer.Points
-	i := slices.IndexFunc(points, func(p patch.Point) bool { return strings.Contains(p.Says, exception) })
-	if i < 0 || strings.Contains(v.Answer.caveat(), exception) {
-		t.Fatalf("the finding is missing, or is in the caveat %q", v.Answer.caveat())
+	if tone := v.Answer.Tone(); tone != fix.Good {
+		t.Errorf("the patch has the tone %v, want %v", tone, fix.Good)
 	}
-	finding := points[i]
+	rows := v.Answer.RowsWith(patch.OtherBug)
+	if len(rows) != 1 {
+		t.Fatalf("%d rows are other bugs, want 1", len(rows))
+	}
+	row := rows[0]
+	_, events, _ := v.Setup.Scenario().Preset(preset)
+	if got := row.Patched().Run.Schedule; !slices.Equal(got, events) {
+		t.Errorf("the patched cell plays %v, want the events of %s", got, preset)
+	}
+	if row.Closer == nil || !row.Closer.Run.Setup.Is("c", "add-always-null-check") {
+		t.Errorf("the row is closed by %+v, want a run with the patch and the null check", row.Closer)
+	}
+	points := v.Answer.Points
+	finding := points[slices.IndexFunc(points, func(p patch.Point) bool { return p.Value("preset") == preset })]
 	if finding.Doubt != "" {
 		t.Errorf("the finding has the doubt %q, want none", finding.Doubt)
 	}
 	if finding.IsReal() {
 		t.Error("the finding cites a real run, want none")
 	}
-	if finding.HasRun() {
-		t.Errorf("the finding links the run %s, want none", finding.Run)
-	}
-	if evidenceOf(finding) == "" {
-		t.Error("the finding names no evidence, want some")
-	}
-	if bounds := wordsOf(t, v.Fragment(), "bounds"); !strings.Contains(bounds, overlap) {
-		t.Errorf("Check has the bounds %q, want them to contain %q", bounds, overlap)
-	}
-	bounds, findings, _ := strings.Cut(v.Share.Jira, "*Evidence:*")
-	if !strings.Contains(bounds, overlap) {
-		t.Errorf("the text for Jira has the bounds %q, want them to contain %q", bounds, overlap)
-	}
-	// A reader of the ticket could not replay the finding, since it has no run.
-	if strings.Contains(findings, exception) {
-		t.Errorf("the text for Jira has the findings %q, want none with %q", findings, exception)
+	if !strings.Contains(v.Share.Jira, finding.Short()) {
+		t.Errorf("the text for Jira is %q, want it to contain %q", v.Share.Jira, finding.Short())
 	}
 }
 

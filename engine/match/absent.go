@@ -1,6 +1,7 @@
 package match
 
 import (
+	"fmt"
 	"maps"
 	"path"
 	"regexp"
@@ -47,28 +48,53 @@ func (s *stream) peersOf(id string) (peers []string) {
 	return peers
 }
 
-// missingLogs returns the nodes whose logs could show the bug and were not given, or the role if no such node has a log.
-// An audit log stands for its node only if the report reads audit logs.
+// missingLogs returns the nodes that the files name, whose logs could show the bug and were not given. An audit log
+// stands for its node only if the report reads audit logs.
 func (l *Lines) missingLogs() (names []string) {
 	roles, readsAuditLogs := l.rolesWithSymptoms()
-	hasAny := false
-	for _, w := range l.written {
-		c, _ := l.model.findByName(w.Component)
-		if !slices.Contains(roles, c.role) {
-			continue
-		}
-		hasAny = true
+	for _, w := range l.relevantLogs() {
 		if w.Log.AuditOnly() && !readsAuditLogs {
-			names = append(names, c.title)
+			names = append(names, l.scenario.TitleOf(w.Component))
 		}
-	}
-	if !hasAny && len(l.records) > 0 { // without a known line, the answer already asks for other logs
-		return []string{"any " + roleTitle(roles[0])}
 	}
 	for _, role := range roles {
 		names = append(names, l.absent[role]...)
 	}
 	return names
+}
+
+// describeShortfall returns a clause if the logs cannot rule out the bug, although no file names a further node: they
+// are of too few nodes, or lack the level INFO. Otherwise it returns "".
+func (l *Lines) describeShortfall() string {
+	roles, readsAuditLogs := l.rolesWithSymptoms()
+	role := roleTitle(roles[0])
+	given := l.relevantLogs()
+	if len(given) == 0 {
+		return "there is no log of any " + role
+	}
+	if needed := l.scenario.Symptoms.Nodes; len(given) < needed {
+		return fmt.Sprintf("the bug needs %s, and these are the logs of only %d", countWithNoun(needed, role), len(given))
+	}
+	var filtered []string
+	for _, w := range given {
+		hasAuditLog := readsAuditLogs && w.Log.Audit > 0
+		if w.Log.Least > logs.Rank("INFO") && !hasAuditLog {
+			filtered = append(filtered, l.scenario.TitleOf(w.Component))
+		}
+	}
+	if filtered != nil {
+		return "there is no INFO line of " + joinFirstNames(filtered)
+	}
+	return ""
+}
+
+// relevantLogs returns the logs of the roles that can show the bug.
+func (l *Lines) relevantLogs() []Written {
+	roles, _ := l.rolesWithSymptoms()
+	return slices.DeleteFunc(slices.Clone(l.written), func(w Written) bool {
+		c, _ := l.model.findByName(w.Component)
+		return !slices.Contains(roles, c.role)
+	})
 }
 
 // rolesWithSymptoms returns the roles whose logs can show the bug, and whether their audit logs can. If no logger

@@ -54,7 +54,7 @@ func TestNoSignNeedsEveryLog(t *testing.T) {
 		{name: "only an audit log", reports: oms[:3], files: with(twoOMs, "om-audit-om3.log", quietAudit), missing: "om3"},
 		{name: "only an audit log, which the report reads", reports: oms[3:], files: with(twoOMs, "om-audit-om3.log", quietAudit)},
 		{name: "only an audit log of a host", reports: oms, files: with(byHost, "om-audit-gamma.log", quietAudit), missing: "gamma"},
-		{name: "the audit log of a given host", reports: oms, files: with(byHost, "om-audit-beta.log", quietAudit)},
+		{name: "the audit log of a given host", reports: oms, files: with(byHost, "om-audit-beta.log", quietAudit, "ozone-ozone-om-gamma.log", threeOMs["om3.log"])},
 
 		{name: "all datanodes", reports: datanodes, files: logsOf(quietDatanode, "datanode1", "datanode2", "datanode3")},
 		{name: "a skipped datanode", reports: datanodes, files: logsOf(quietDatanode, "datanode1", "datanode2", "datanode4"), missing: "d3"},

@@ -87,7 +87,6 @@ func TestAnswersOfEditedLogs(t *testing.T) {
 		}, symptom.Maybe},
 		{"the task only expires", "16804-report/*", "d", []string{"SCM leader has new term", "the deadline has passed"}, symptom.Maybe},
 		{"all tasks run", "16804-report/*", "d", []string{"Ignoring QUEUED", "Successful DONE"}, symptom.NoSign},
-		{"no chunk is left out", "16810-a/d2.log", "d", []string{"Skipping chunk", "Pulling chunk"}, symptom.NoSign},
 	} {
 		files := realLogs(t, c.files)
 		for name, text := range files {

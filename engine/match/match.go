@@ -16,16 +16,17 @@ type Lines struct {
 	forms    knownForms
 	model    components
 	cluster
-	plays     map[string]string // the model's component that stands for each node, if any
-	records   []record          // the known lines about the chosen subjects, log by log
-	choices   []Choice
-	diagnosis symptom.Diagnosis
-	lacksLogs bool // see [Found.LacksLogs]
-	tracks    []track
-	beyond    []Placed         // lines that the search does not even try to explain
-	skew      int64            // milliseconds
-	numbers   map[string]int32 // see lineID
-	Yield     func()           // if not nil, it is called often during a search, so that other work gets a turn
+	plays      map[string]string // the model's component that stands for each node, if any
+	records    []record          // the known lines about the chosen subjects, log by log
+	choices    []Choice
+	diagnosis  symptom.Diagnosis
+	lacksLogs  bool // see [Found.LacksLogs]
+	fallsShort bool // see [Found.FallsShort]
+	tracks     []track
+	beyond     []Placed         // lines that the search does not even try to explain
+	skew       int64            // milliseconds
+	numbers    map[string]int32 // see lineID
+	Yield      func()           // if not nil, it is called often during a search, so that other work gets a turn
 }
 
 // Written is a log and the component that wrote it.

@@ -97,8 +97,13 @@ func logging(t *testing.T) []*engine.Scenario {
 
 // wander is a random schedule of a setup.
 func wander(random *rand.Rand, m engine.Machine, events int) engine.Schedule {
-	var schedule engine.Schedule
-	state := m.Start()
+	return continueRandomly(random, m, nil, events)
+}
+
+// continueRandomly returns a schedule with some more events, which are chosen at random.
+func continueRandomly(random *rand.Rand, m engine.Machine, schedule engine.Schedule, events int) engine.Schedule {
+	state := engine.Replay(m, schedule).Steps[len(schedule)].State
+	schedule = slices.Clone(schedule)
 	for range events {
 		var can []engine.EventInfo
 		for _, c := range m.Choices(state) {

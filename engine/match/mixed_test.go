@@ -124,7 +124,7 @@ func TestExceptionsInJSON(t *testing.T) {
 			symptom.NoSign: strings.NewReplacer("CODE", "BUCKET_NOT_EMPTY", "TEXT", "Bucket is not empty"),
 			symptom.Maybe:  strings.NewReplacer("CODE", "CONTAINS_SNAPSHOT", "TEXT", "Bucket b can't be deleted when it has snapshots"),
 		} {
-			if d := match.Diagnosis(mustReadFolder(t, "17458", with(nil, "om1.json", cause.Replace(form)))); d.Answer != want {
+			if d := match.Diagnosis(mustReadFolder(t, "17458", with(logsOf(quietOM, "om1", "om2"), "om1.json", cause.Replace(form)))); d.Answer != want {
 				t.Errorf("%s gives %s, want %s", cause.Replace(form), d.Answer, want)
 			}
 		}

@@ -273,7 +273,7 @@ func TestPurgeOfSeveral(t *testing.T) {
 		if err != nil {
 			t.Fatal(name, err)
 		}
-		again, err := readFolder(t, s, map[string]string{"om1.log": lines.Logs()[0].Log.String()}, "photos") // as the page keeps it
+		again, err := readFolder(t, s, map[string]string{"om1.log": lines.Files()[0].Log.String()}, "photos") // as the page keeps it
 		if err != nil {
 			t.Fatal(name, err)
 		}

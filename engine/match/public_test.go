@@ -16,10 +16,11 @@ func TestPublic(t *testing.T) {
 	for _, c := range []struct {
 		file, scenario, component string
 		known                     int
+		others                    []string // the nodes that no-sign also needs
 	}{
-		{"ratis-1577", "hdds-16832", "b", 2}, // a notification at index 0
-		{"hdds-12288", "hdds-16832", "b", 1},
-		{"hdds-7739", "hdds-16804", "scm", 0}, // a later Ozone says when the command expires
+		{"ratis-1577", "hdds-16832", "b", 2, []string{"om1", "om3"}}, // a notification at index 0
+		{"hdds-12288", "hdds-16832", "b", 1, []string{"om1", "om3"}},
+		{"hdds-7739", "hdds-16804", "scm", 0, []string{"d1"}}, // a later Ozone says when the command expires
 	} {
 		text, err := os.ReadFile("testdata/public/" + c.file + ".log")
 		if err != nil {
@@ -31,8 +32,9 @@ func TestPublic(t *testing.T) {
 		if wantFit := c.known > 0; (f.Verdict() == match.Fits) != wantFit {
 			t.Errorf("%s: the verdict is %s, want a fit: %v", c.file, f.Verdict(), wantFit)
 		}
-		if d := f.Diagnosis; d.Answer != symptom.NoSign {
-			t.Errorf("%s: the diagnosis is %s (%s), want %s", c.file, d.Answer, d.Reason, symptom.NoSign)
+		files := with(logsOf(idleNode, c.others...), c.component+".log", string(text))
+		if d := match.Diagnosis(linesOf(t, s, files)); d.Answer != symptom.NoSign {
+			t.Errorf("%s beside idle nodes: the diagnosis is %s (%s), want %s", c.file, d.Answer, d.Reason, symptom.NoSign)
 		}
 		if got := lines.Counts()[0].Known; got != c.known {
 			t.Errorf("%s: got %d known lines, want %d", c.file, got, c.known)

@@ -33,7 +33,7 @@ var realCases = []struct {
 	{"17458-report/om1-audit.log", symptom.Maybe, "", "ret=SUCCESS"},
 	{"17458-report/om2-audit.log", symptom.Maybe, "", "ret=FAILURE"},
 	{"17458-two-snapshots/*", symptom.NoSign, "", "when it has snapshots"},
-	{"17458-two-snapshots/om2.log", symptom.NoSign, "", "when it has snapshots"},
+	{"17458-two-snapshots/om2.log", symptom.Maybe, "", "when it has snapshots"},
 	{"17579-report/om*", symptom.Maybe, "", "at term 2 for becomeLeader"},
 	{"17579-report/joint*", symptom.Maybe, "", "omNode-2 at term 2 for becomeLeader"},
 	{"17579-report/om3*", symptom.Maybe, "", "to omNode-2 at term 2"},

@@ -17,7 +17,7 @@ func (f Found) Headline() string {
 	case symptom.Bug:
 		return "bug: these lines show the failure of " + issue
 	case symptom.Maybe:
-		if f.LacksLogs {
+		if f.LacksLogs || f.FallsShort {
 			return "maybe: these logs are incomplete, so they cannot rule out " + issue
 		}
 		return "maybe: these lines show a trigger of " + issue + ", but not how it ended"
@@ -27,9 +27,9 @@ func (f Found) Headline() string {
 	return "no answer: the search was stopped before it found a run"
 }
 
-// Quote returns a line on which an answer rests, with its place.
+// Quote returns a line on which an answer rests, with its place and its time.
 func Quote(s symptom.Seen) string {
-	return formatLocation(s.Node, logs.Entry{File: s.File, Line: s.Number}) + " " + s.Text
+	return formatLocation(s.Node, logs.Entry{File: s.File, Line: s.Number}) + " " + logs.FormatTime(s.At) + " " + s.Text
 }
 
 // Sentence says how well a run fits, and what is known of others.

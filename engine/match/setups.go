@@ -37,6 +37,9 @@ type Found struct {
 	Diagnosis symptom.Diagnosis
 	// LacksLogs says that the answer is maybe because a log is absent or could not be read.
 	LacksLogs bool
+	// FallsShort says that the answer is maybe because the logs are of too few nodes, or lack a level. Unlike
+	// LacksLogs, the known lines alone show that.
+	FallsShort bool
 }
 
 // FitStatus says whether a search has found a run.
@@ -90,7 +93,7 @@ type contestant struct {
 // lines on which the answer rests. Best returns soon after ctx is done.
 func (l *Lines) Best(ctx context.Context, setups []engine.Setup, limits Limits) Found {
 	if len(l.records) == 0 { // the empty run would fit any such log
-		return Found{Result: Result{Setup: setups[0]}, Diagnosis: l.diagnosis, LacksLogs: l.lacksLogs}
+		return Found{Result: Result{Setup: setups[0]}, Diagnosis: l.diagnosis, LacksLogs: l.lacksLogs, FallsShort: l.fallsShort}
 	}
 	f := l.findBestSetup(ctx, setups, limits)
 	if most := l.countUnseenNodes(l.scenario.Default()); f.Fit != nil && l.countUnseenNodes(f.Setup) > most {
@@ -231,9 +234,10 @@ func (c *setupContest) findRunWithFailureLines(ctx context.Context) (open int) {
 func (c *setupContest) buildResult(ctx context.Context, open int) Found {
 	s := c.best
 	f := Found{
-		Result:    Result{Setup: s.setup, States: len(s.states.states), Places: len(s.visits)},
-		Diagnosis: c.diagnosis,
-		LacksLogs: c.lacksLogs,
+		Result:     Result{Setup: s.setup, States: len(s.states.states), Places: len(s.visits)},
+		Diagnosis:  c.diagnosis,
+		LacksLogs:  c.lacksLogs,
+		FallsShort: c.fallsShort,
 	}
 	for _, e := range c.entries {
 		if e.searched {

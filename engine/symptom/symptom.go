@@ -4,7 +4,10 @@
 // reads the logs, and finds a run of the model for them.
 package symptom
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Guide says how the logs of a cluster show a bug.
 type Guide struct {
@@ -12,8 +15,12 @@ type Guide struct {
 	// Subject is the kind of value that the bug is about, such as "bucket" or "container". The lines
 	// of each one are judged apart. If it is empty, all lines are judged together.
 	Subject string
-	// Diagnose judges the lines. It must not answer [Bug] because of their order alone: people sort,
-	// filter and join logs.
+	// Nodes is how many nodes the bug needs, among those whose logs can show it. With the logs of fewer,
+	// package match turns [NoSign] into [Maybe].
+	Nodes int
+	// Diagnose judges the lines. It must not answer [Bug] because of their order in a file: people sort,
+	// filter and join logs. Any file may lack its beginning, its end or its lower levels, so that a line is
+	// absent shows something only within [Seen.Span].
 	Diagnose func(Evidence) Diagnosis
 	// Requests returns the requests whose answers decide whether the bug happened. If a node's answer
 	// to one of them is missing, package match turns [NoSign] into [Maybe]. It may be nil.
@@ -55,11 +62,18 @@ type Seen struct {
 	File      string // the log file, if the component has more than one
 	Number    int    // in the file, from 1
 	At        int64  // milliseconds since 1970
+	Span      Span   // the time that the line's file covers
 	Text      string
 	Cause     string // first line of its stack trace, if the log has one
 	Audit     bool   // the line comes from an audit log
 	Values    map[string]string
 }
+
+// Span is a stretch of time, in milliseconds since 1970. It includes both ends.
+type Span struct{ First, Last int64 }
+
+// Contains reports whether a time is in the span.
+func (s Span) Contains(at int64) bool { return s.First <= at && at <= s.Last }
 
 // Evidence holds the lines of the logs about one subject.
 type Evidence struct {
@@ -76,6 +90,19 @@ func (e Evidence) Find(names ...string) []Seen {
 			found = append(found, s)
 		}
 	}
+	return found
+}
+
+// InOrder is like [Evidence.Find], but sorts the lines by time. At the same time, those of audit logs come last.
+func (e Evidence) InOrder(names ...string) []Seen {
+	rank := func(s Seen) int {
+		if s.Audit {
+			return 1
+		}
+		return 0
+	}
+	found := e.Find(names...)
+	slices.SortStableFunc(found, func(a, b Seen) int { return cmp.Or(cmp.Compare(a.At, b.At), rank(a)-rank(b)) })
 	return found
 }
 

@@ -2,7 +2,6 @@ package hdds16810
 
 import (
 	"fmt"
-	"slices"
 
 	"interleave/engine/symptom"
 )
@@ -21,7 +20,8 @@ const (
 // datanode's container log, which is not read here.
 func symptoms() symptom.Guide {
 	const handler = "KeyValueHandler"
-	return symptom.Guide{Subject: "container", Diagnose: diagnose, Requests: unfinishedRounds, Lines: []symptom.Line{
+	const replicas = 3 // SCM reconciles only such containers, and the damage may be on any of them
+	return symptom.Guide{Subject: "container", Nodes: replicas, Diagnose: diagnose, Requests: decidingRequests, Lines: []symptom.Line{
 		{Name: chunkLeft, Loggers: handler + " ContainerChecksumTreeManager", Level: "WARN", Forms: []string{
 			"Skipping chunk at offset {} of container {container} {}since peer reported it as unhealthy.",
 			"Exiting reconciliation for block {} in container {container} at length {}",
@@ -76,17 +76,27 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	return d
 }
 
+// decidingRequests returns the rounds of reconciliation whose outcome the logs must show. Only a peer's own log shows that
+// its replica is damaged, so each log must cover a round that has pulled data.
+func decidingRequests(e symptom.Evidence) []symptom.Request {
+	all := unfinishedRounds(e)
+	for _, s := range e.Find(dataPulled) {
+		all = append(all, symptom.Request{
+			Name: "container " + e.Subject + " while " + s.Node + " repaired it", Line: s, Answered: []string{s.Component}, Quiet: e.Logs,
+			Advice: "Give the log of each datanode with a replica, from a time before this line to a time after it.",
+		})
+	}
+	return all
+}
+
 // unfinishedRounds returns the rounds of reconciliation in which a datanode's log ends.
 func unfinishedRounds(e symptom.Evidence) (all []symptom.Request) {
 	for _, datanode := range e.Logs {
-		own := e.Of(datanode)
-		begun := own.Find(roundBegun)
-		ended := own.Find(dataPulled, nothingPulled, peerLost)
-		if len(begun) <= len(ended) {
+		lines := e.Of(datanode).InOrder(roundBegun, dataPulled, nothingPulled, peerLost)
+		if len(lines) == 0 {
 			continue
 		}
-		last := begun[len(begun)-1]
-		if !slices.ContainsFunc(ended, func(s symptom.Seen) bool { return s.At > last.At }) {
+		if last := lines[len(lines)-1]; last.Name == roundBegun {
 			all = append(all, symptom.Request{
 				Name: "the command to reconcile container " + e.Subject, Line: last, Local: true,
 				Advice: "Give the log of " + last.Node + " up to the end of this reconciliation.",

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"interleave/engine/symptom"
 )
 
 // The names of the log lines that are evidence for or against the bug.
 const (
+	providerMade  = "provider made" // at a start with peers, or when the first peer is added
 	peerAdded     = "peer added"
 	leaderAsks    = "leader asks for an install"
 	installAsked  = "install asked for"
@@ -23,7 +23,9 @@ const (
 // symptoms returns how logs show the bug.
 func symptoms() symptom.Guide {
 	const handler = "SnapshotInstallationHandler"
-	return symptom.Guide{Diagnose: diagnose, Lines: []symptom.Line{
+	const omsOfBug = 3 // the leader needs another follower to commit the entries that the first OM lacks
+	return symptom.Guide{Nodes: omsOfBug, Diagnose: diagnose, Requests: installRequests, Lines: []symptom.Line{
+		{Name: providerMade, Loggers: "OmRatisSnapshotProvider", Level: "INFO", Forms: []string{"Initializing OM Snapshot Provider"}},
 		{
 			Name:    peerAdded,
 			Loggers: "OzoneManager",
@@ -56,81 +58,97 @@ func symptoms() symptom.Guide {
 
 // diagnose looks for the exception, and else for an install or a bootstrap without a known end.
 func diagnose(e symptom.Evidence) symptom.Diagnosis {
-	if d, found := findFailure(e); found {
+	if d, found := diagnoseExceptions(e); found {
 		return d
 	}
-	const advice = "Give the log of the OM that started alone. With this bug it has a NullPointerException after “Failed to notify StateMachine”."
-	done := e.Find(installDone)
-	reached := map[string]int{} // the index behind the last checkpoint of each OM; "" stands for any OM
-	for _, s := range done {
-		reached[s.Component] = max(reached[s.Component], logIndexOfLine(s)+1)
-		reached[""] = max(reached[""], logIndexOfLine(s)+1)
-	}
-	for _, s := range append(e.Find(installAsked), e.Find(leaderAsks)...) {
-		// Ratis notifies each new OM, at index 0 if the leader has purged nothing. That needs no install.
-		noOMHasInstalled := s.Name == leaderAsks && logIndexOfLine(s) > reached[""]
-		thisOMHasNotInstalled := s.Name == installAsked && logIndexOfLine(s) > reached[s.Component]
-		if noOMHasInstalled || thisOMHasNotInstalled {
-			return symptom.Diagnosis{
-				Answer: symptom.Maybe, Lines: []symptom.Seen{s}, Advice: advice,
-				Reason: fmt.Sprintf("%s told an OM to install a checkpoint, and no line shows that the install finished.", s.Values["om"]),
-			}
-		}
-	}
-	if throws := e.Find(installThrows); throws != nil {
+	if s, found := findUnfinishedInstall(e); found {
 		return symptom.Diagnosis{
-			Answer: symptom.Maybe, Lines: throws[:1], Reason: "A checkpoint install ended in a NullPointerException, but no line says where.",
-			Advice: "Give that OM's whole log, with its INFO lines.",
+			Answer: symptom.Maybe, Lines: []symptom.Seen{s},
+			Reason: fmt.Sprintf("%s told an OM to install a checkpoint, and no line shows that the install finished.", s.Values["om"]),
+			Advice: "Give the log of the OM that started alone. With this bug it has a NullPointerException after “Failed to notify StateMachine”.",
 		}
 	}
-	if done != nil {
-		return symptom.Diagnosis{Answer: symptom.NoSign, Lines: done[len(done)-1:], Reason: "Each checkpoint install in these logs finished."}
-	}
-	if added := e.Find(peerAdded); added != nil {
+	if added := e.Find(peerAdded); added != nil && !hasReachedFirstPeer(e) {
 		return symptom.Diagnosis{
 			Answer: symptom.Maybe, Lines: added[:1],
 			Reason: "An OM was bootstrapped. If the first OM started alone, it cannot install a checkpoint from the second one. No line shows that it has tried.",
 			Advice: "Look at when the first OM last started. A restart after the bootstrap gives its snapshot provider all peers.",
 		}
 	}
+	if done := e.Find(installDone); done != nil {
+		return symptom.Diagnosis{Answer: symptom.NoSign, Lines: done[len(done)-1:], Reason: "Each checkpoint install in these logs finished."}
+	}
 	return symptom.Diagnosis{Answer: symptom.NoSign, Reason: "No OM was bootstrapped, or told to install a checkpoint."}
 }
 
-// findFailure returns the diagnosis for an exception in the lookup of the leader. Since Java 15 its
-// message says so. Without a message, the OM began a download that never got to that leader.
-func findFailure(e symptom.Evidence) (symptom.Diagnosis, bool) {
-	for _, om := range e.Logs {
-		own := e.Of(om)
-		found := map[string]bool{}
-		for _, s := range own.Find(leaderFound) {
-			found[s.Values["om"]] = true
+// findUnfinishedInstall returns a line that calls for an install or begins one, if no line shows its end.
+func findUnfinishedInstall(e symptom.Evidence) (symptom.Seen, bool) {
+	reached := map[string]int{} // the index behind the last checkpoint of each OM; "" stands for any OM
+	finishedAt := map[string]int64{}
+	for _, s := range e.Find(installDone) {
+		reached[s.Component] = max(reached[s.Component], logIndexOfLine(s)+1)
+		reached[""] = max(reached[""], logIndexOfLine(s)+1)
+		finishedAt[s.Component] = max(finishedAt[s.Component], s.At)
+	}
+	for _, s := range slices.Concat(e.Find(installAsked), e.Find(leaderAsks), e.Find(installBegun)) {
+		// Ratis notifies each new OM, at index 0 if the leader has purged nothing. That needs no install.
+		noOMHasInstalled := s.Name == leaderAsks && logIndexOfLine(s) > reached[""]
+		thisOMHasNotInstalled := s.Name == installAsked && logIndexOfLine(s) > reached[s.Component]
+		hasNoEnd := s.Name == installBegun && s.At > finishedAt[s.Component]
+		if noOMHasInstalled || thisOMHasNotInstalled || hasNoEnd {
+			return s, true
 		}
-		begun := slices.DeleteFunc(own.Find(installBegun), func(s symptom.Seen) bool { return found[s.Values["om"]] })
-		throws := own.Find(installThrows)
-		i := slices.IndexFunc(throws, func(s symptom.Seen) bool {
-			isNullPointer := strings.HasSuffix(strings.ToLower(s.Text), "nullpointerexception")
-			return strings.Contains(s.Text, "getOMDBCheckpoint") || len(begun) > 0 && isNullPointer
-		})
-		if i < 0 {
+	}
+	return symptom.Seen{}, false
+}
+
+// hasReachedFirstPeer reports whether the logs show an OM that started alone, and each such OM has later begun to download
+// from the first peer that it added. The installs of other OMs say nothing about the bug.
+func hasReachedFirstPeer(e symptom.Evidence) bool {
+	const oneCall = 1000 // milliseconds: such an OM makes its provider in the method that adds the peer
+	hasReached := false
+	for _, om := range e.Logs {
+		firstPeer := ""
+		var previous symptom.Seen
+		for _, s := range e.Of(om).InOrder(providerMade, peerAdded, leaderFound) {
+			if s.Name == peerAdded && previous.Name == providerMade && s.At-previous.At <= oneCall {
+				firstPeer = s.Values["om"]
+			}
+			if s.Name == leaderFound && s.Values["om"] == firstPeer {
+				firstPeer = ""
+				hasReached = true
+			}
+			previous = s
+		}
+		if firstPeer != "" {
+			return false
+		}
+	}
+	return hasReached
+}
+
+// installRequests returns the leaders' calls for an install. Such a line names the OM by an ID that its log may not have.
+// So each OM must have installed that checkpoint, or its log must cover the call.
+func installRequests(e symptom.Evidence) (all []symptom.Request) {
+	done := e.Find(installDone)
+	isListed := map[string]bool{}
+	for _, s := range slices.Backward(e.Find(leaderAsks)) {
+		if logIndexOfLine(s) == 0 || isListed[s.Text] {
 			continue
 		}
-		thrown := throws[i]
-		d := symptom.Diagnosis{
-			Answer: symptom.Bug, Lines: []symptom.Seen{thrown}, Roles: []symptom.Role{{Log: thrown.Component, Model: omKeys[0]}},
-			Reason: fmt.Sprintf("%s cannot install a checkpoint: its snapshot provider does not know the leader.", thrown.Node),
+		isListed[s.Text] = true
+		r := symptom.Request{
+			Name: "the call to install a checkpoint", Line: s, Answered: []string{s.Component}, Quiet: e.Logs,
+			Advice: "Give the log of each OM, from a time before this line to a time after it.",
 		}
-		if len(begun) == 0 {
-			return d, true
-		}
-		d.Lines = []symptom.Seen{begun[0], thrown}
-		for _, s := range e.Find(leaderAsks) {
-			if s.Values["om"] == begun[0].Values["om"] && s.Component != thrown.Component {
-				d.Roles = append(d.Roles[:1], symptom.Role{Log: s.Component, Model: omKeys[1]})
+		for _, end := range done {
+			if end.At >= s.At && logIndexOfLine(end)+1 >= logIndexOfLine(s) {
+				r.Answered = append(r.Answered, end.Component)
 			}
 		}
-		return d, true
+		all = append(all, r)
 	}
-	return symptom.Diagnosis{}, false
+	return all
 }
 
 // logIndexOfLine returns the log index of a line, or 0.

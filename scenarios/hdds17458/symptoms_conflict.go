@@ -12,18 +12,16 @@ import (
 type conflict struct{ deleted, refused symptom.Seen }
 
 // diagnoseConflict returns the diagnosis for two OMs that answer one request differently, or false if none do.
-func diagnoseConflict(e symptom.Evidence) (d symptom.Diagnosis, found bool) {
-	for _, deleter := range e.Logs {
-		a := e.Of(deleter)
-		for _, refuser := range e.Logs {
+func diagnoseConflict(bucket string, oms []*history) (d symptom.Diagnosis, found bool) {
+	for _, deleter := range oms {
+		for _, refuser := range oms {
 			if refuser == deleter {
 				continue
 			}
-			b := e.Of(refuser)
-			for _, c := range findConflicts(a, b) {
+			for _, c := range findConflicts(deleter, refuser) {
 				lines := []symptom.Seen{c.deleted, c.refused}
-				reason := fmt.Sprintf("%s deleted the bucket %s, and %s refused the same request because of a snapshot.", c.deleted.Node, e.Subject, c.refused.Node)
-				replays := slices.Concat(replayOver(a, c.deleted), replayOver(b, c.refused))
+				reason := fmt.Sprintf("%s deleted the bucket %s, and %s refused the same request because of a snapshot.", c.deleted.Node, bucket, c.refused.Node)
+				replays := slices.Concat(replayOver(deleter.evidence, c.deleted), replayOver(refuser.evidence, c.refused))
 				if replays == nil {
 					return symptom.Diagnosis{Answer: symptom.Bug, Lines: lines, Reason: reason}, true
 				}
@@ -40,38 +38,46 @@ func diagnoseConflict(e symptom.Evidence) (d symptom.Diagnosis, found bool) {
 	return d, found
 }
 
-// findConflicts returns the requests that the OM with the logs a has granted, and that the OM with the logs b has
-// refused. In audit logs, the transaction numbers must match. If either OM has no audit log, the first must have
-// refused nothing, and both must have purged the same snapshots.
-func findConflicts(a, b symptom.Evidence) (all []conflict) {
-	deletions := a.Find(bucketDeleted)
-	refusals := slices.DeleteFunc(refusalLines(b), func(s symptom.Seen) bool { return !refusalBlamesSnapshot(s) })
-	if deletions == nil || len(refusals) == 0 {
-		return nil
-	}
-	lastDeletion := lastByTransaction(deletions)
-	lastRefusal := lastByTransaction(refusals)
-	for _, s := range refusals {
-		number := s.Values["transaction"]
-		if deleted, ok := lastDeletion[number]; ok && s.Audit {
-			all = append(all, conflict{deleted, lastRefusal[number]})
-			delete(lastDeletion, number)
+// findConflicts returns the requests that one OM has granted and another has refused. Two answers are to one request only
+// if their transaction numbers are equal, or if each is its OM's first answer after the same purge. Their times show
+// nothing: a client's retry can be closer than the two answers to one request.
+func findConflicts(deleter, refuser *history) (all []conflict) {
+	for _, refusal := range refuser.answers {
+		if refusal.outcome != refusedBySnapshot {
+			continue
 		}
-	}
-	lacksAuditLog := !hasAuditLines(a) || !hasAuditLines(b)
-	if lacksAuditLog && refusalLines(a) == nil && purgedSameSnapshots(a, b) {
-		all = append(all, conflict{deletions[0], refusals[0]})
+		if other := deleter.byTransaction[refusal.transaction]; other != nil {
+			// An OM that applies an entry twice keeps its last answer.
+			if other.outcome == granted && refuser.byTransaction[refusal.transaction] == refusal {
+				all = append(all, conflict{other.auditLine(), refusal.auditLine()})
+			}
+			continue
+		}
+		if !refusal.after.isPurge() || refusal.after.first != refusal || refusal.Audit || !refusal.followsWithoutGap() {
+			continue
+		}
+		purge := deleter.findRemoval(refusal.after, refuser)
+		if purge == nil || purge.first == nil || purge.first.outcome != granted {
+			continue
+		}
+		// Up to release 2.2, a purge can be logged twice. A file that begins between the two lacks the first answer.
+		mayBeRepeated := purge.id == "" && purge.isFirstLine && purge.Span.First > refusal.after.At-clockMargin
+		if mayBeRepeated {
+			continue
+		}
+		deletion := purge.first
+		areTwoTransactions := deletion.transaction != "" && refusal.transaction != ""
+		auditLogCoversPurge := deletion.Audit && deletion.Span.First < purge.At
+		if !areTwoTransactions && (deletion.followsWithoutGap() || auditLogCoversPurge) {
+			all = append(all, conflict{deletion.Seen, refusal.Seen})
+		}
 	}
 	return all
 }
 
-// lastByTransaction returns the last line of each transaction. An OM that applies an entry twice keeps its last answer.
-func lastByTransaction(lines []symptom.Seen) map[string]symptom.Seen {
-	last := map[string]symptom.Seen{}
-	for _, s := range lines {
-		last[s.Values["transaction"]] = s
-	}
-	return last
+// auditLine returns the line with the transaction number, which the answer must have.
+func (a *answer) auditLine() symptom.Seen {
+	return a.lines[slices.IndexFunc(a.lines, func(s symptom.Seen) bool { return s.Audit })]
 }
 
 // replayOver returns the first line in which an OM, after an answer, applies an entry again that it had applied by
@@ -94,12 +100,4 @@ func replayOver(om symptom.Evidence, answer symptom.Seen) []symptom.Seen {
 		}
 	}
 	return nil
-}
-
-// purgedSameSnapshots reports whether the logs a and b of two OMs show the same purged snapshots, at
-// least one, and no created snapshot that is not purged.
-func purgedSameSnapshots(a, b symptom.Evidence) bool {
-	purged := snapshotNames(a.Find(snapshotPurged))
-	return purged != nil && slices.Equal(purged, snapshotNames(b.Find(snapshotPurged))) &&
-		slices.Equal(purged, snapshotNames(append(a.Find(snapshotCreated, snapshotPurged), b.Find(snapshotCreated)...)))
 }

@@ -52,12 +52,11 @@ func testMatchTurns(t *testing.T, p portion) {
 	report := "hdds-17579"
 	field := "text"
 	line := "a.RaftServer$Division: om2@group-1: change Leader from null to om2 at term 2 for becomeLeader"
-	answer := "maybe"
+	const answer = "maybe"
 	if p == firstCase { // Under the race detector even this small search needs several turns.
 		report = "hdds-17458"
 		field = "text-om1"
 		line = "om.OMSnapshotCreateRequest: Created snapshot 's' (snapshotId='5f') under path 'sales/orders'"
-		answer = "no-sign"
 	}
 	gone, leave := context.WithCancel(t.Context())
 	leave()
@@ -108,7 +107,7 @@ func TestMatch(t *testing.T) {
 			says:   "href=\"/class/s/hdds-17458?e=a1\"\n>“The replicas agree” can be violated 14 events later</a>\nom1:1 Created snapshot '<b>x'",
 		},
 		{
-			texts:  unpatched("text-om1", refused+strings.ReplaceAll(created, "<b>x", "other")),
+			texts:  unpatched("text-om1", refused+strings.ReplaceAll(created, "<b>x", "other"), "text-om2", created),
 			status: 200,
 			says:   "<h1>No sign: \nSet aside, because the run does not explain them</h2><p class=\"line\">om1:3 ",
 		},
@@ -116,7 +115,7 @@ func TestMatch(t *testing.T) {
 		{
 			texts:  unpatched("text-om1", audited+"SUCCESS |\n", "text-om2", auditedFailure),
 			status: 200,
-			says:   "<h1>Bug: \n<p class=\"line\">om2:1 user=",
+			says:   "<h1>Bug: \n<p class=\"line\">om2:1 2026-03-01 12:00:03,000 user=",
 		},
 		{
 			texts: unpatched(),
@@ -137,7 +136,7 @@ func TestMatch(t *testing.T) {
 		},
 		{
 			texts:  unpatched(),
-			files:  map[string]string{"file om5.log": refused},
+			files:  map[string]string{"file om4.log": created, "file om5.log": refused},
 			status: 200,
 			says:   "<h1>No sign: \nom5 | 2026-03-01 12:00:03.000Z ERROR OMBucketDeleteRequest",
 		},

@@ -50,7 +50,7 @@ func TestSearchAgain(t *testing.T) {
 		{name: "no new file", page: searchAgain(t, bug, nil, nil), want: "bug"},
 		{name: "new files", page: replaced, want: "no-sign"},
 		{name: "no new file after new files", page: searchAgain(t, replaced, nil, nil), want: "no-sign"},
-		{name: "a new file of one node", page: searchAgain(t, bug, nil, map[string]string{"file-om1 a.log": otherCluster}), want: "no-sign"},
+		{name: "a new file of one node", page: searchAgain(t, bug, nil, map[string]string{"file-om1 a.log": otherCluster}), want: "maybe"},
 		{name: "an added file", page: added, want: "bug"},
 		{name: "no new file after an added one", page: searchAgain(t, added, nil, nil), want: "bug"},
 		{
@@ -59,7 +59,7 @@ func TestSearchAgain(t *testing.T) {
 			want: "bug",
 		},
 		{name: "pasted text", page: searchAgain(t, bug, url.Values{"text": {healthy}}, nil), want: "no-sign"},
-		{name: "pasted text of one node", page: searchAgain(t, bug, url.Values{"text-om3": {otherCluster}}, nil), want: "no-sign"},
+		{name: "pasted text of one node", page: searchAgain(t, bug, url.Values{"text-om3": {otherCluster}}, nil), want: "maybe"},
 		{name: "pasted text after pasted text", page: searchAgain(t, pasted, url.Values{"text": {healthy}}, nil), want: "no-sign"},
 		{name: "nothing new after pasted text", page: searchAgain(t, pasted, nil, nil), want: "bug"},
 		{name: "added text", page: searchAgain(t, harmless, url.Values{"add": {"on"}, "text-om2": {refused}}, nil), want: "bug"},
@@ -73,6 +73,10 @@ func TestSearchAgain(t *testing.T) {
 	} {
 		if got := find(c.page, "[data-answer]").attr("data-answer"); got != c.want {
 			t.Errorf("%s: the answer is %q, want %q", c.name, got, c.want)
+		}
+		// Only the logs that show the bug are about this bucket.
+		if got := strings.Contains(find(c.page, ".diagnosis").text(), "sales/orders"); got != (c.want == "bug") {
+			t.Errorf("%s: the answer names the bucket of the first search: %t, want %t", c.name, got, !got)
 		}
 	}
 	wantText(t, "the form under a result", bug, `type="checkbox" name="add"`, `name="about"`)
@@ -124,4 +128,30 @@ func TestAddedLogKeepsLineNumbers(t *testing.T) {
 	later := map[string]string{"file-om1 b.log": "2026-03-01 13:00:00,000 INFO om.KeyManagerImpl: Nothing to do.\n"}
 	page := searchAgain(t, first, url.Values{"add": {"on"}}, later)
 	wantText(t, "the quoted lines", find(page, "ol[data-matched]").text(), "om1:41 ")
+}
+
+// The earlier lines keep the gaps between their files, so that Search again is no more certain than the first search.
+func TestSearchAgainKeepsGaps(t *testing.T) {
+	read := func(name string) string {
+		log, err := os.ReadFile("../../engine/match/testdata/incomplete/bug-after-refusal/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(log)
+	}
+	om1 := read("om1.log")
+	deletion := strings.Index(om1, "2026-12-26 14:")
+	for want, files := range map[string]map[string]string{
+		"bug":   {"file om1.log": om1, "file om2.log": read("om2.log")},
+		"maybe": {"file om1.log.2": om1[:deletion], "file om1.log": om1[deletion:], "file om2.log": read("om2.log")},
+	} {
+		page := ""
+		for search := range 3 {
+			page = searchAgain(t, page, nil, files)
+			files = nil
+			if got := find(page, ".diagnosis").attr("data-answer"); got != want {
+				t.Errorf("search %d answers %q, want %q", search+1, got, want)
+			}
+		}
+	}
 }

@@ -18,7 +18,7 @@ func TestLargeLogsNeedUploads(t *testing.T) {
 		status  int
 		says    string
 	}{
-		{name: "2 MiB with uploads", uploads: web.UploadsOn, log: large, status: http.StatusOK, says: `data-answer="no-sign"`},
+		{name: "2 MiB with uploads", uploads: web.UploadsOn, log: large, status: http.StatusOK, says: "om1: 1 known line"},
 		{name: "2 MiB without uploads", uploads: web.UploadsOff, log: large, status: http.StatusRequestEntityTooLarge, says: "more than 1 MiB"},
 		{
 			name: "too many known lines", uploads: web.UploadsOn, log: strings.Repeat(snapshotLine, 25_001),

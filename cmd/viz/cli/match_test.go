@@ -71,7 +71,7 @@ func testMatchAnswers(t *testing.T, p portion) {
 			answer:  "bug",
 			verdict: "fits",
 			code:    exitOK,
-			says:    "\n  om2 om2-audit.log:3 user=",
+			says:    "\n  om2 om2-audit.log:3 2026-12-26 06:04:45,561 user=",
 		},
 		{
 			args:    slices.Concat([]string{"hdds-17458", "--setup", "patched"}, logs, audits),
@@ -95,11 +95,11 @@ func testMatchAnswers(t *testing.T, p portion) {
 			says:    "Set aside, because the run does not explain them\n  om1:",
 		},
 		{
-			args:    []string{"hdds-17458", dir + "17458-two-snapshots/om2.log"},
+			args:    []string{"hdds-17458", dir + "17458-two-snapshots"},
 			answer:  "no-sign",
 			verdict: "fits",
 			code:    exitOK,
-			says:    "still had the snapshot snap2",
+			says:    "created as snap2, so it was right not to delete it. The logs reach from 2026-12-26 06:14:52,045 to ",
 		},
 		{
 			args:    []string{"hdds-13086", "--as", "scm=" + logs[0]},
@@ -147,8 +147,8 @@ func TestMatchUnknownLines(t *testing.T) {
 		t.Fatal(err, r.stderr)
 	}
 	wantExit(t, "match without a known line", r, exitUsage)
-	if got.Answer != "no-sign" {
-		t.Errorf("the answer is %q, want \"no-sign\"", got.Answer)
+	if got.Answer != "maybe" {
+		t.Errorf("the answer is %q, want \"maybe\" for the log of one OM", got.Answer)
 	}
 	if got.Verdict != "none" {
 		t.Errorf("the verdict is %q, want \"none\"", got.Verdict)
@@ -173,6 +173,18 @@ func TestMatchProperties(t *testing.T) {
 	}
 	if len(got.Properties) != 5 || got.Properties[0].Name != "agreement" || got.Properties[0].Broken != "none" {
 		t.Errorf("got %+v, want five properties, and first agreement, which no run violates", got.Properties)
+	}
+}
+
+func TestMatchJSONHasTimes(t *testing.T) {
+	om1 := writeLogFile(t, "om1.log", snapshotCreatedLog)
+	r := runViz("match", "hdds-17458", "--json", "--setup", "shipped", om1, writeLogFile(t, "om2.log", deleteFailedLog))
+	var got struct{ Evidence []struct{ Time string } }
+	if err := json.Unmarshal([]byte(r.stdout), &got); err != nil {
+		t.Fatal(err, r.stderr)
+	}
+	if want := "2026-03-01 12:00:03,000"; len(got.Evidence) != 1 || got.Evidence[0].Time != want {
+		t.Errorf("the evidence is %+v, want one line with the time %s", got.Evidence, want)
 	}
 }
 

@@ -98,7 +98,7 @@ func testMatchForms(t *testing.T, p portion) {
 		{append([]string{"hdds-17458", logForms + "datanode-name"}, stray...), "bug om1 om2; om1+ om2+ -om1.out -ozone-ops-datanode-alder.log"},
 		{[]string{"hdds-17458", logForms + "log-ends-early"}, "maybe om1; om1 om2"},
 		{[]string{"hdds-17458", logForms + "mixed-lines.log"}, "maybe om2 om2; om1 om2"},
-		{[]string{"hdds-17458", logForms + "json-exception"}, "no-sign; om1"},
+		{[]string{"hdds-17458", logForms + "json-exception"}, "maybe; om1"},
 		{[]string{"hdds-17458", logForms + "hosts-merged.ndjson"}, "bug om1 om2; om1=alder om2=beech"},
 		{[]string{"hdds-17458", logForms + "downloads"}, "bug om1 om2; om1+ om2+"},
 		{[]string{"hdds-17458", logForms + "leading-zeros"}, "bug om1 om2; om1 om2"},
@@ -213,7 +213,7 @@ func testMatchAdvice(t *testing.T, p portion) {
 				"x.log": "2026-03-01 12:00:01,000 INFO a.RDBSnapshotProvider: " +
 					"Prepare to download the snapshot from leader OM om2 and reloading state from the snapshot.\n",
 			},
-			want: "no-sign; a",
+			want: "maybe a; a",
 		},
 		{
 			report: "hdds-16804",
@@ -265,9 +265,9 @@ func TestMatchAdvisesNoMerge(t *testing.T) {
 // TestMatchDamagedFile checks that only a damaged log that was named changes the exit code.
 func TestMatchDamagedFile(t *testing.T) {
 	const cut = "\x1f\x8b\x08"
-	dir := writeFolder(t, map[string]string{"om1.log": snapshotCreatedLog, "om2.log.gz": cut, "heap.hprof.gz": cut})
-	for name, want := range map[string]int{"om2.log.gz": exitUsage, "heap.hprof.gz": exitOK, ".": exitOK} {
-		r := runViz("match", "hdds-17458", filepath.Join(dir, "om1.log"), filepath.Join(dir, name))
+	dir := writeFolder(t, map[string]string{"om1.log": snapshotCreatedLog, "om3.log.gz": cut, "om2.log": snapshotCreatedLog, "heap.hprof.gz": cut})
+	for name, want := range map[string]int{"om3.log.gz": exitUsage, "heap.hprof.gz": exitOK, ".": exitOK} {
+		r := runViz("match", "hdds-17458", filepath.Join(dir, "om1.log"), filepath.Join(dir, "om2.log"), filepath.Join(dir, name))
 		wantExit(t, "match with "+name, r, want)
 		wantNoSign := name == "heap.hprof.gz"
 		if got := strings.HasPrefix(r.stdout, "no-sign"); got != wantNoSign {

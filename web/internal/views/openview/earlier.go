@@ -3,6 +3,7 @@ package openview
 import (
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/engine/match"
@@ -18,6 +19,9 @@ const (
 
 // maxEarlierBytes limits the earlier lines, so that every server takes the form that carries them.
 const maxEarlierBytes = smallLogsBytes
+
+// maxEarlierFiles limits the number of their fields, for the same reason.
+const maxEarlierFiles = 200
 
 // fieldOf returns the name of a field for the log of a component, or with "" for the logs of all.
 func fieldOf(kind, component string) string { return strings.TrimSuffix(kind+"-"+component, "-") }
@@ -49,7 +53,7 @@ func forgetEarlierSearch(form url.Values) {
 // linesToCarry returns the hidden fields with the lines of a search, or none if they are too long.
 //
 // Text is carried as it was pasted. Of files, only the recognized lines are carried. They are not if logs are missing,
-// because the next search would treat those lines as complete.
+// because the next search would treat those lines as complete. For the same reason, each file keeps a field of its own.
 func linesToCarry(form url.Values, hasFiles bool, r *matchResult) url.Values {
 	carried := url.Values{}
 	switch {
@@ -58,9 +62,9 @@ func linesToCarry(form url.Values, hasFiles bool, r *matchResult) url.Values {
 		for name, texts := range fieldsOfKind(form, "text") {
 			carried.Add(earlierField+strings.TrimPrefix(name, "text"), texts[0])
 		}
-	case !r.Found.LacksLogs:
+	case !r.Found.LacksLogs && len(r.Lines.Files()) <= maxEarlierFiles:
 		writers := match.Writers(r.Found.Setup.Scenario())
-		for _, l := range r.Lines.Logs() {
+		for _, l := range r.Lines.Files() {
 			if slices.Contains(writers, l.Component) {
 				carried.Add(fieldOf(earlierField, l.Component), l.Log.String())
 			} else {
@@ -78,6 +82,14 @@ func linesToCarry(form url.Values, hasFiles bool, r *matchResult) url.Values {
 		return nil
 	}
 	return carried
+}
+
+// nameOfEarlierText returns the name of the text at index i of a field. Texts with one name would be read as one file.
+func nameOfEarlierText(i int) string {
+	if i == 0 {
+		return "the earlier text"
+	}
+	return "the earlier text #" + strconv.Itoa(i+1)
 }
 
 // withPrefix puts a prefix before each line of a text.

@@ -58,8 +58,8 @@ func (h *MatchHandler) readLogs(
 		if component != "" {
 			ofOwner = " of " + sc.TitleOf(component)
 		}
-		for _, lines := range r.Form[fieldOf(earlierField, component)] {
-			if err := all.Add(r.Context(), "the earlier text"+ofOwner, component, strings.NewReader(lines)); err != nil {
+		for i, lines := range r.Form[fieldOf(earlierField, component)] {
+			if err := all.Add(r.Context(), nameOfEarlierText(i)+ofOwner, component, strings.NewReader(lines)); err != nil {
 				return nil, nil, err
 			}
 			given = true

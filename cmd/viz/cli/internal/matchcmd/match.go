@@ -22,7 +22,7 @@ const matchLong = `Look for a report's bug in a cluster's logs, and find a run o
 The first line of the output is the answer:
   bug      the quoted lines show the report's failure
   maybe    the logs show a trigger but not its outcome, or are incomplete; the output says what is needed
-  no-sign  the logs show no trigger, or a correct outcome; the cluster may still have the bug
+  no-sign  the logs show no trigger, or a correct outcome, in the stated time; the cluster may still have the bug
 
 Give a folder, a tar or zip archive, or log files, and include each OM's audit log. Logs may be
 rotated, gzipped, exported as JSON or tables, or printed by docker, kubectl, journalctl, grep or

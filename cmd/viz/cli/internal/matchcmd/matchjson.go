@@ -6,6 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/export/runjson"
 	"interleave/engine/match"
+	"interleave/engine/match/logs"
 	"interleave/engine/symptom"
 )
 
@@ -44,6 +45,7 @@ type matchQuoteJSON struct {
 	Component string `json:"component" says:"component that logs the line"`
 	File      string `json:"file,omitempty" says:"file that contains the line; absent if the component has only one file"`
 	Line      int    `json:"line" says:"line number in the log"`
+	Time      string `json:"time" says:"time of the line, as in 2026-03-01 12:00:00,123; in UTC if the log has a time zone"`
 	Times     int    `json:"times" says:"number of identical lines that it represents"`
 	Text      string `json:"text" says:"text of the line"`
 }
@@ -111,7 +113,7 @@ func (m matchResult) JSON() any {
 	j.Evidence = []matchQuoteJSON{}
 	j.SetAside = []matchQuoteJSON{}
 	for _, s := range d.Lines {
-		j.Evidence = append(j.Evidence, matchQuoteJSON{s.Component, s.File, s.Number, 1, s.Text})
+		j.Evidence = append(j.Evidence, matchQuoteJSON{s.Component, s.File, s.Number, logs.FormatTime(s.At), 1, s.Text})
 	}
 	if r.Limit != match.NoLimit {
 		j.Limit = &r.Limit
@@ -154,7 +156,7 @@ func (m matchResult) addMatchingRun(j *MatchJSON, f match.Fit) {
 		j.Lines = append(j.Lines, line)
 	}
 	for _, l := range f.SetAside {
-		j.SetAside = append(j.SetAside, matchQuoteJSON{l.Component, l.Entry.File, l.Entry.Line, l.Times, l.Entry.Text})
+		j.SetAside = append(j.SetAside, matchQuoteJSON{l.Component, l.Entry.File, l.Entry.Line, logs.FormatTime(l.Entry.At), l.Times, l.Entry.Text})
 	}
 	for _, p := range f.Properties {
 		v := matchVerdictJSON{Name: p.Name, Violated: p.Violated}

@@ -61,7 +61,7 @@ func findConflicts(deleter, refuser *history) (all []conflict) {
 			continue
 		}
 		// Up to release 2.2, a purge can be logged twice. A file that begins between the two lacks the first answer.
-		mayBeRepeated := purge.id == "" && purge.isFirstLine && purge.Span.First > refusal.after.At-clockMargin
+		mayBeRepeated := purge.isFirstLine && purge.Span.First > refusal.after.At-clockMargin
 		if mayBeRepeated {
 			continue
 		}

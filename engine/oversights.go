@@ -65,6 +65,10 @@ func (c *compiled[S]) timelineOversights(actions, cells []string) (all []string)
 			all = append(all, fmt.Sprintf(format, v.Key, strings.Join(cells, ", ")))
 		}
 	}
+	if counters := slices.DeleteFunc(slices.Clone(declared.Values), func(v MainValue) bool { return !v.Converges }); len(counters) > 1 {
+		const format = "Timeline.Values has Converges on both %q and %q: the story draws one counter, so choose one."
+		all = append(all, fmt.Sprintf(format, counters[0].Key, counters[1].Key))
+	}
 	hasWindow := declared.Window != ""
 	hasInWindow := declared.InWindow != nil
 	if hasWindow != hasInWindow || hasWindow && len(declared.Nodes) == 0 {

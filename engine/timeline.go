@@ -39,6 +39,8 @@ type KeyEvent struct {
 	// IsCause marks an event that introduces a defect. It is not needed if the event violates a property that
 	// has [RuleEnding.IsCause]. It is ignored if the run fails by violating a [Safeguard].
 	IsCause bool
+	// IsPrecondition marks an event without which the bug cannot happen. The story keeps it when it folds others.
+	IsPrecondition bool
 	// NamesFailure means that Name alone says what is wrong, if the event turns out to be a failure.
 	// Otherwise the timeline adds [RuleEnding.Label].
 	NamesFailure bool
@@ -57,6 +59,9 @@ type KeyEvent struct {
 type MainValue struct {
 	Key   string // of its cell, without the component: "container/bcsid"
 	Label string // "Container BCSID"
+	// Converges marks the one number in which the replicas part and meet again. The story of a run that converges
+	// draws it as a curve.
+	Converges bool
 }
 
 // A timelineSource is a machine that gives access to [Model.Timeline].

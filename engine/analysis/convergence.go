@@ -13,6 +13,9 @@ func (ext *ExtendedRun) Replicas() *replicas.Run {
 	return ext.compareReplicas()
 }
 
+// Counter returns the number in which the replicas converge, or nil if the model declares none.
+func (ext *ExtendedRun) Counter() *replicas.Counter { return ext.counter }
+
 func (ext *ExtendedRun) newComparison() *replicas.Run {
 	var recovered []int
 	for n, step := range ext.steps {

@@ -75,6 +75,7 @@ type ExtendedRun struct {
 	decisions map[int]decision
 	// compareReplicas computes its result once for all copies of the extended run.
 	compareReplicas func() *replicas.Run
+	counter         *replicas.Counter // see Counter
 }
 
 // fate says whether a failure can be avoided from a step, if only fair events follow.
@@ -120,6 +121,7 @@ func (ext *ExtendedRun) complete(replay Replayer) *ExtendedRun {
 	ext.markDifferenceFromUnpatched(replay)
 	ext.markReplicasAgreeAgain()
 	ext.compareReplicas = sync.OnceValue(ext.newComparison)
+	ext.counter = replicas.NewCounter(ext.Trace)
 	ext.setEndOutcome()
 	ext.undone = resultOrZero(func() string { return ext.findUndoneWork(replay) })
 	ext.tryDeclarations()

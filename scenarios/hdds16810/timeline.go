@@ -20,7 +20,7 @@ func (m *model) timeline() engine.Timeline[state] {
 		Nodes:    nodeArgs[:m.nodeCount],
 		InWindow: m.canMisleadPeer,
 		Values: []engine.MainValue{
-			{Key: "container/bcsid", Label: "Container BCSID"}, {Key: "chunk/b0c1", Label: "Chunk 2"},
+			{Key: "container/bcsid", Label: "Container BCSID", Converges: true}, {Key: "chunk/b0c1", Label: "Chunk 2"},
 			{Key: "block/b1", Label: "BCSID of block 1"}, {Key: "container/state", Label: "Container state"},
 		},
 	}

@@ -20,7 +20,7 @@ func (m *model) timeline() engine.Timeline[state] {
 		Nodes:    omArgs,
 		InWindow: func(s *state, x int8) bool { return s.oms[x].missingPeers() != 0 },
 		Values: []engine.MainValue{
-			{Key: "applied", Label: "Applied index"}, {Key: "provider", Label: "Peers of the snapshot provider"},
+			{Key: "applied", Label: "Applied index", Converges: true}, {Key: "provider", Label: "Peers of the snapshot provider"},
 			{Key: "purged", Label: "Log purged up to"}, {Key: "install", Label: "Checkpoint install"},
 		},
 	}
@@ -35,6 +35,7 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "start" && m.startsAlone:
 		key.Name = "Starts alone"
 		key.Caption = name + " starts as the only OM"
+		key.IsPrecondition = true
 	case t.Action == "bootstrap" && m.allowsOverlap:
 		key.Name = "Joins"
 		key.Caption = name + "’s bootstrap begins"

@@ -146,6 +146,9 @@ func TestOversights(t *testing.T) {
 		},
 		`action "caught-up"`: func(s *bareSpec) { s.Timeline.Names = map[string]string{"caught-up": "Catches up"} },
 		`cell "log"`:         func(s *bareSpec) { s.Timeline.Values = []engine.MainValue{{Key: "log"}} },
+		"choose one": func(s *bareSpec) {
+			s.Timeline.Values = []engine.MainValue{{Key: "log/0", Converges: true}, {Key: "log/0", Converges: true}}
+		},
 		"InWindow and Nodes": func(s *bareSpec) {
 			s.Timeline.Window = "always"
 			s.Timeline.InWindow = inWindow

@@ -65,7 +65,7 @@ func TestValueHistory(t *testing.T) {
 		}
 		tb.wait(".has-history")
 		tb.awaitsAddress(run + "&g=container.bcsid")
-		want(t, "the last BCSID of d3", tb.text("[aria-label=d3] .wave td:nth-child(2)"), "4")
+		want(t, "the last BCSID of d3", tb.text(".curve-values > .is-false > b"), "4 ✕")
 		tb.click("#go-back")
 		tb.wait("#view[data-step='11'] .has-history")
 		tb.click("#close-history")

@@ -54,11 +54,12 @@ type Track struct {
 	History *History // if it is set, it takes the place of the names and the window
 }
 
-// A row is a lane, a band or a strip.
+// A row is a lane, a band, a strip or a curve.
 type row struct {
 	title string
 	band  *band.Band
 	strip *Strip
+	curve *curveRow
 
 	run      *Run
 	node     string // "" for a lane that all components share
@@ -149,6 +150,9 @@ func (d Drawing) layOut() *layout {
 		for _, s := range r.segments[:min(len(r.segments), maxSlots+1)] {
 			slots = append(slots, s.slot(lane))
 		}
+		if r.curve != nil {
+			slots = append(slots, r.curve.slots(lane)...)
+		}
 		if r.band != nil && len(slots) > 0 {
 			slots = append(slots, outcomeSlots(r.band, lane)...)
 		}
@@ -167,6 +171,7 @@ func (d Drawing) layOut() *layout {
 	default:
 		l.axis = newAxis(slices.Clone(slots), d.Last)
 	}
+	l.drawCurves()
 	slices.SortStableFunc(names, func(a, b *name) int { return a.Step - b.Step })
 	hasID := map[look]bool{plain: true}
 	for _, n := range names {
@@ -260,11 +265,12 @@ func (l *layout) spanText(r *row) string {
 const (
 	routineDot = iota
 	skippedDot
+	foldedDot // a key event without a number
 	keyDot
 	violationDot
 )
 
-var dotClasses = [...]string{"dots", "dots is-skipped", "dots is-key", "dots is-failure"}
+var dotClasses = [...]string{"dots", "dots is-skipped", "dots is-folded", "dots is-key", "dots is-failure"}
 
 // dotPaths returns the SVG path for each kind of dot on a lane, without dots that would coincide.
 func (l *layout) dotPaths(r *row) (paths [len(dotClasses)][]byte) {
@@ -281,9 +287,14 @@ func (l *layout) dotPaths(r *row) (paths [len(dotClasses)][]byte) {
 			before[kind] = x
 		}
 	}
+	_, plainDots := r.run.namedEvents()
 	for n := max(1, r.from); n <= min(l.Last, r.run.trace.Len()) && l.history == nil; n++ {
 		if r.node != "" && r.run.nodes[n] != r.node {
 			continue // the step is on another lane
+		}
+		if contains(plainDots, n) {
+			add(foldedDot, n)
+			continue
 		}
 		isRepeatedHere := func(named *name) bool { return contains(named.repeats, n) }
 		if l.omitsRoutine(r.run) && !slices.ContainsFunc(r.names, isRepeatedHere) {
@@ -323,6 +334,10 @@ func (l *layout) scriptAttributes() templ.Attributes {
 	for _, t := range l.Tracks {
 		if t.History != nil {
 			stops = append(stops, nearby(t.History.changes[1:], l.Step)...)
+		} else if t.Run.isPlainDot != nil {
+			for _, e := range t.Run.Events {
+				stops = append(stops, e.Step)
+			}
 		}
 	}
 	slices.Sort(stops)

@@ -11,11 +11,6 @@ import (
 	"interleave/engine/render/diagram"
 )
 
-func textAt(w wave, step int) string {
-	after, _ := slices.BinarySearchFunc(w.segments, step+1, func(s segment, n int) int { return s.first - n })
-	return w.segments[after-1].text
-}
-
 func waveOf(h *History, node string) wave {
 	return h.waves[slices.IndexFunc(h.waves, func(w wave) bool { return w.node == node })]
 }
@@ -63,7 +58,7 @@ func testHistoriesSayWhatIsRendered(t *testing.T, cases []*engine.Scenario) {
 				if histories[key] == nil {
 					histories[key] = r.History(key)
 				}
-				text, _, _ := strings.Cut(textAt(waveOf(histories[key], node), n), " (")
+				text, _, _ := strings.Cut(waveOf(histories[key], node).textAt(n), " (")
 				compared++
 				if text != engine.Empty && !strings.Contains(shown, text) {
 					t.Errorf("%s, step %d: %s is drawn as %q, but its history has %q", s.ID, n, cell, shown, text)

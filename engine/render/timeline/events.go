@@ -17,6 +17,8 @@ type Event struct {
 	Step int
 	Node string // the component on whose lane it stands
 	Name string
+	// IsPrecondition is true if the bug cannot happen without the event.
+	IsPrecondition bool
 
 	look    look
 	note    string // explains the look
@@ -81,6 +83,7 @@ func (r *Run) nameEvents(declared map[int]engine.KeyEvent) {
 			e.Step = n
 			e.Node = r.nodes[n]
 			e.Name = shorten(e.Name, maxNameLength)
+			e.IsPrecondition = declared[n].IsPrecondition
 			e.isStandIn = isTurn && declared[n].Name == ""
 			r.addOrCount(e)
 		}
@@ -119,7 +122,7 @@ func (r *Run) turningPoints(declared map[int]engine.KeyEvent) map[int]Event {
 		}
 		return turns
 	}
-	if n := r.causeStep(declared); n > 0 {
+	if n := r.causeStep(func(step int) bool { return declared[step].IsCause }); n > 0 {
 		turns[n] = Event{Name: cmp.Or(declared[n].Name, r.briefName(n)), look: cause, note: "It leaves a defect that can lead to a failure."}
 	}
 	for _, flag := range r.extended.Flags() {
@@ -148,9 +151,15 @@ func (r *Run) turningPoints(declared map[int]engine.KeyEvent) map[int]Event {
 	return turns
 }
 
-// causeStep returns the step that planted the defect behind the first failure, or -1. In a run
+// CauseStep returns the step that planted the defect behind the first failure of a run, or -1. In a run
 // without a failure, it is the step at which a latent defect begins.
-func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
+func CauseStep(f *analysis.ExtendedRun) int {
+	r := &Run{trace: f.Trace, extended: f}
+	return r.causeStep(func(step int) bool { return f.Trace.KeyEvent(step).IsCause })
+}
+
+// causeStep is like [CauseStep]. isDeclared reports whether the model calls a step a cause.
+func (r *Run) causeStep(isDeclared func(step int) bool) int {
 	f := r.extended
 	if f.Marks.Failure < 0 {
 		return f.Marks.Dormant
@@ -170,7 +179,7 @@ func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
 		if v, ok := r.newViolationWhere(n, lastsUntilFailure); ok && !seen[v.Property] {
 			first = n
 			seen[v.Property] = true
-		} else if declared[n].IsCause && first < 0 && !violatesSafeguard {
+		} else if first < 0 && !violatesSafeguard && isDeclared(n) {
 			return n
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/render/curve"
 	"interleave/engine/scene"
 )
 
@@ -23,6 +24,8 @@ type History struct {
 	differs []span // the steps at which two components of one kind have different values that count
 	changes []int  // the steps that change it anywhere
 	omitted int    // components that count in differs and changes, but have no wave
+	// lines has a line for each wave if the value is a number on few components. Otherwise it is nil.
+	lines []curve.Line
 }
 
 // A wave is the history on one component.
@@ -59,12 +62,15 @@ func (r *Run) History(key string) *History {
 		}
 	}
 	values := newReplicaValues(h.waves)
+	h.beginLines()
 	for n := range r.trace.Steps {
 		hasChanged := false
 		drawn.now = r.declaredScene(n)
 		r.visitCells(n, index, func(i int, c engine.Cell) {
 			w := &h.waves[i]
-			text := r.cellText(drawn, w.node+"/"+key, c)
+			cell := w.node + "/" + key
+			text := r.cellText(drawn, cell, c)
+			h.addPoint(i, curve.Point{Step: n, IsFalse: r.overstates(n, cell)}, c.Value, text)
 			if n == 0 || c.Value != values.now[i] || text != w.segments[len(w.segments)-1].text {
 				values.set(i, w.kind, c.Value)
 				w.segments = append(w.segments, segment{n, text})
@@ -79,6 +85,7 @@ func (r *Run) History(key string) *History {
 		}
 	}
 	h.omitWaves()
+	h.endLines()
 	return h
 }
 

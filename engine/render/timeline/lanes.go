@@ -128,7 +128,8 @@ func (l *layout) unnamedEvents(r *Run, named []Event, from int) (all []Event) {
 }
 
 func (d Drawing) visibleEvents(r *Run) (all []Event) {
-	for _, e := range r.Events {
+	named, _ := r.namedEvents()
+	for _, e := range named {
 		if e.Step > d.lastVisible() {
 			break
 		}
@@ -174,6 +175,7 @@ func (l *layout) classes() templ.CSSClasses {
 	return templ.Classes(
 		"timeline",
 		templ.KV("has-history", l.history != nil),
+		templ.KV("has-curve", l.drawsCurves()),
 		templ.KV("has-strips", l.Strips != nil),
 		templ.KV("is-stacked", l.isStacked),
 	)

@@ -39,6 +39,8 @@ type Run struct {
 	window  string   // the fact that holds in the race window
 	windows map[string][]span
 	loop    span // see Loop
+
+	isPlainDot func(step int) bool // see WithPlainDots; it may be nil
 }
 
 // A span is a range of steps, with both ends.
@@ -193,6 +195,37 @@ func (r *Run) isInWindow(node string, n int) bool {
 func contains(sorted []int, n int) bool {
 	_, ok := slices.BinarySearch(sorted, n)
 	return ok
+}
+
+// WithPlainDots returns a copy of the run in which some key events are drawn without a number and a name. They remain
+// key events for Play.
+func (r *Run) WithPlainDots(isPlain func(step int) bool) *Run {
+	calm := *r
+	calm.isPlainDot = isPlain
+	return &calm
+}
+
+// namedEvents returns the events that are drawn with a name, and the steps of the plain dots.
+func (r *Run) namedEvents() (named []Event, dots []int) {
+	if r.isPlainDot == nil {
+		return r.Events, nil
+	}
+	for _, e := range r.Events {
+		var kept []int
+		for _, step := range e.Steps() {
+			if r.isPlainDot(step) {
+				dots = append(dots, step)
+			} else {
+				kept = append(kept, step)
+			}
+		}
+		if kept != nil {
+			e.Step = kept[0]
+			e.repeats = kept[1:]
+			named = append(named, e)
+		}
+	}
+	return named, dots
 }
 
 // WithoutWindow returns a copy of the run that is drawn without its race window.

@@ -199,6 +199,7 @@ func checkHistories(t *testing.T, link string, r *Run) {
 		view := r.trace.View(n)
 		drawn := scenes{r.declaredScene(n), r.declaredScene(0)}
 		for key, h := range histories {
+			checkLines(t, h, key, view, n)
 			kinds := map[string]bool{}
 			values := map[[2]string]bool{}
 			for _, w := range h.waves {
@@ -206,7 +207,7 @@ func checkHistories(t *testing.T, link string, r *Run) {
 				kinds[w.kind] = true
 				values[[2]string{w.kind, cell.Value}] = true
 				want := r.cellText(drawn, w.node+"/"+key, cell)
-				if got := textAt(w, n); got != want {
+				if got := w.textAt(n); got != want {
 					t.Fatalf("%s, step %d: the history of %s/%s has %q, want the cell's text %q", link, n, w.node, key, got, want)
 				}
 			}

@@ -16,20 +16,34 @@ func (l *layout) addWaves(t Track, isSecond bool) {
 	if t.History == nil {
 		return
 	}
+	if l.drawsCurves() {
+		l.addCurve(t)
+		return
+	}
 	for _, w := range t.History.waves {
 		isSame := func(first wave) bool { return first.node == w.node && slices.Equal(first.segments, w.segments) }
 		if isSecond && slices.ContainsFunc(l.history.waves, isSame) {
 			continue
 		}
-		count, _ := slices.BinarySearchFunc(w.segments, l.Last+1, func(s segment, step int) int { return s.first - step })
-		l.rows = append(l.rows, &row{title: w.title, run: t.Run, node: w.node, spans: t.History.differs, segments: w.segments[:count]})
+		l.rows = append(l.rows, &row{title: w.title, run: t.Run, node: w.node, spans: t.History.differs, segments: w.upTo(l.Last)})
 	}
+}
+
+// upTo returns the segments that begin by a step.
+func (w wave) upTo(step int) []segment {
+	count, _ := slices.BinarySearchFunc(w.segments, step+1, func(s segment, step int) int { return s.first - step })
+	return w.segments[:count]
+}
+
+func (w wave) textAt(step int) string {
+	segments := w.upTo(step)
+	return segments[len(segments)-1].text
 }
 
 // scrolls reports whether the lanes of a history need to scroll. A history replaces the lanes of events, and may
 // have more lanes than fit into their space.
 func (l *layout) scrolls() bool {
-	if l.history == nil || len(l.history.waves) <= maxVisibleWaves {
+	if l.history == nil || l.drawsCurves() || len(l.history.waves) <= maxVisibleWaves {
 		return false
 	}
 	r := l.Tracks[0].Run

@@ -80,7 +80,7 @@ func newStoryLane(t *textTable, result *analysis.Result, o laneOptions) lane {
 		Setup:    f.Setup.Words(),
 		Last:     max(f.Own, min(f.Trace.Len(), address.MaxEvents)),
 		Outcome:  told.Outcome(),
-		Timeline: told.Timeline,
+		Timeline: told.FoldTimeline(told.Timeline),
 		setup:    f.Setup,
 		isOwn:    told.IsOwn,
 	}

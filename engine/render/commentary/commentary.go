@@ -27,6 +27,8 @@ type Commentary struct {
 
 	saved      *savedRun // see NewSaved
 	recentFrom int       // the story also lists the routine steps from this one on; 0 if it lists none
+
+	foldOf map[int]fold // by step, if rows give way to a curve
 }
 
 // New returns the commentary of a judged run, at the step that its address shows. It has no timeline.

@@ -1,5 +1,7 @@
 package commentary
 
+import "interleave/engine/render/curve"
+
 // Facts are the choices behind a story, without its markup.
 type Facts struct {
 	Scope, ScopeText, Limit, Why, Patch string
@@ -29,3 +31,17 @@ func (com Commentary) Facts() (f Facts) {
 }
 
 var Reproduction = Commentary.reproduction
+
+// Curve returns the curve of the story at its step, and the steps whose rows always stay below it.
+func (com Commentary) Curve() (drawn curve.Curve, kept []int, ok bool) {
+	s := com.newStory(Controls{})
+	if s.convergence == nil {
+		return drawn, nil, false
+	}
+	for _, r := range s.told {
+		if r.fold == neverFolded {
+			kept = append(kept, r.step)
+		}
+	}
+	return s.curve(), kept, true
+}

@@ -33,25 +33,35 @@ type story struct {
 	controls    Controls
 	told, later []row // the rows above and below the explanation; too many above would push it out of sight
 	explanation *explanation
+	convergence *convergence // nil if the story has no curve
 }
 
 // Render returns the story as HTML. It needs the style sheets story.css and code.css.
-func (com Commentary) Render(c Controls) templ.Component {
+func (com Commentary) Render(c Controls) templ.Component { return com.newStory(c).render() }
+
+func (com Commentary) newStory(c Controls) story {
 	if com.IsOwn && com.saved == nil { // whoever reads a saved page has not clicked its events
 		com.recentFrom = com.firstRecentStep()
 	}
-	rows := com.rows()
-	s := story{Commentary: com, controls: c, told: rows}
+	s := story{Commentary: com, controls: c}
 	if !c.HidesExplanation {
 		s.explanation = com.explain()
+		s.convergence = com.convergence()
 	}
+	if s.convergence != nil {
+		s.foldOf = com.folds(s.convergence)
+		s.told = s.rows()
+		return s
+	}
+	rows := s.rows()
+	s.told = rows
 	lastTold := max(com.Step, com.FailureStep())
 	isLater := func(r row) bool { return r.step > lastTold }
 	if next := slices.IndexFunc(rows, isLater); next >= 0 && s.explanation != nil {
 		s.told = rows[:next]
 		s.later = rows[next:]
 	}
-	return s.render()
+	return s
 }
 
 // hasEnding reports whether the story closes with the full sentence of the run's own box.

@@ -20,6 +20,8 @@ type savedRun struct {
 	rows  []row
 	band  *band.Band
 	flags []analysis.Flag
+
+	convergence *convergence
 }
 
 // NewSaved returns the commentary of a run to which the reader cannot add events. It includes the tail. Its boxes give
@@ -34,6 +36,7 @@ func NewSaved(result *analysis.Result) Commentary {
 	for i, r := range n.saved.rows {
 		n.saved.rows[i].text = n.describeRow(r)
 	}
+	n.saved.convergence = n.findConvergence()
 	return n
 }
 
@@ -62,7 +65,11 @@ func (com Commentary) KeepsStory() bool {
 		return false
 	}
 	hasRow := slices.ContainsFunc(com.keyEvents(), func(r row) bool { return r.step == step })
-	return !hasRow && f.At(step) == f.At(step-1)
+	if hasRow || f.At(step) != f.At(step-1) {
+		return false
+	}
+	c := com.convergence()
+	return c == nil || !changesAt(step, c.lines...)
 }
 
 func (com Commentary) band() *band.Band {

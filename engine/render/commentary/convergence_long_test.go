@@ -1,0 +1,7 @@
+//go:build long
+
+package commentary_test
+
+import "testing"
+
+func TestLargeCurvesFollowTheReplay(t *testing.T) { testCurves(t, 300) }

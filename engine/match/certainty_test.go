@@ -83,10 +83,10 @@ func TestWhichAnswersAreToOneRequest(t *testing.T) {
 	}
 }
 
-// With HDDS-16832, an OM cannot install from that leader until its snapshot provider changes.
+// With HDDS-16832, an OM cannot install from that leader until it restarts.
 func TestRetryThatSucceeds(t *testing.T) {
 	const restart = "last INFO OmRatisSnapshotProvider: Initializing OM Snapshot Provider"
-	const addedAgain = "last INFO OzoneManager: Added OM FIRST: x to the Peer list."
+	const addedLate = "last INFO OzoneManager: Added OM FIRST: x to the Peer list."
 	otherLeader := strings.NewReplacer("FIRST", "om2").Replace
 	throws := installThrows + unknownLeader
 	for _, c := range []struct {
@@ -101,7 +101,7 @@ func TestRetryThatSucceeds(t *testing.T) {
 		{name: "an exception after the lookup", steps: []string{installBegins, downloadBegins, installThrows}, want: symptom.Maybe},
 		{name: "a restart", steps: []string{installBegins, throws, restart, installBegins, downloadBegins, installEnds}, want: symptom.Bug},
 		{name: "the same without a message", steps: []string{installBegins, installThrows, restart, installBegins, downloadBegins, installEnds}, want: symptom.Bug},
-		{name: "the leader joins again", steps: []string{installBegins, throws, addedAgain, installBegins, downloadBegins, installEnds}, want: symptom.Bug},
+		{name: "the leader is added late", steps: []string{installBegins, throws, addedLate, installBegins, downloadBegins, installEnds}, want: symptom.Maybe},
 		{
 			name:  "another leader",
 			steps: []string{installBegins, throws, otherLeader(installBegins), otherLeader(downloadBegins), installEnds},

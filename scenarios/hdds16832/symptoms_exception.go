@@ -60,10 +60,10 @@ func diagnoseExceptions(e symptom.Evidence) (symptom.Diagnosis, bool) {
 
 // findFailedInstalls returns the exceptions in the log of one OM.
 func findFailedInstalls(own symptom.Evidence) (all []*failedInstall) {
-	var open []*failedInstall  // those since the provider last changed, and that no retry has followed
+	var open []*failedInstall  // those since the last restart, and that no retry has followed
 	var begun []symptom.Seen   // the install that is under way
 	known := map[string]bool{} // the leaders that the provider has reached
-	for _, s := range own.InOrder(providerMade, peerAdded, installBegun, leaderFound, installDone, installThrows) {
+	for _, s := range own.InOrder(providerMade, installBegun, leaderFound, installDone, installThrows) {
 		leader := s.Values["om"]
 		if s.Name == installDone || s.Name == installThrows { // these do not name the leader
 			leader = leaderOf(begun)
@@ -73,8 +73,6 @@ func findFailedInstalls(own symptom.Evidence) (all []*failedInstall) {
 			open = nil
 			begun = nil
 			clear(known)
-		case peerAdded: // the provider gets that peer
-			open = slices.DeleteFunc(open, func(f *failedInstall) bool { return f.begun != nil && f.mayBeFrom(leader) })
 		case installBegun:
 			begun = []symptom.Seen{s}
 		case leaderFound, installDone:

@@ -12,6 +12,7 @@ type Topic string
 // The topics.
 const (
 	Caveat     Topic = "caveat"
+	Review     Topic = "review"
 	SetupName  Topic = "setup"
 	Impact     Topic = "impact"
 	Reproduced Topic = "reproduced"

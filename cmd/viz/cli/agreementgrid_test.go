@@ -35,7 +35,7 @@ type shownCell struct {
 
 var (
 	quotedTitle     = regexp.MustCompile(`“(.*)”`)
-	statedCondition = regexp.MustCompile(`Only if (.*?)\.(?: |$)`)
+	statedCondition = regexp.MustCompile(`[Oo]nly if (.*?)\.(?: |$)`)
 )
 
 func readGrid(t *testing.T, page element) (rows []shownRow) {

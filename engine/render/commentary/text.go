@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"interleave/engine/analysis"
+	"interleave/engine/answer"
 	"interleave/engine/sentences"
 )
 
@@ -25,7 +26,8 @@ func (com Commentary) Text() string {
 		}
 	}
 	b.WriteString("\n")
-	if e := com.explain(); e != nil {
+	e := com.explain()
+	if e != nil {
 		writeParagraph(&b, "Why? ", e.why)
 		writeParagraph(&b, e.patchTitle+": ", e.patch)
 		repeatsScope := e.scope == otherProblem && e.limit == notInTicket
@@ -36,6 +38,9 @@ func (com Commentary) Text() string {
 	}
 	writeParagraph(&b, otherRunText+". ", com.describeFailingOrder())
 	writeParagraph(&b, "", com.origin())
+	if e != nil && e.limit == notInTicket {
+		writeParagraph(&b, "", answer.Words(com.scenario().Answer, answer.Review))
+	}
 	if f := com.extended(); f.Marks.Unfit >= 0 {
 		writeParagraph(&b, "", fmt.Sprintf("This run is infeasible at step %d: %s.", f.Marks.Unfit, f.Trace.Steps[f.Marks.Unfit].Reason))
 	}

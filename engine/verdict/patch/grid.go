@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore/rollout"
+	"interleave/engine/report/checktable"
 	"interleave/engine/report/fix"
 )
 
@@ -50,7 +51,9 @@ func (p *Plan) Compare(found fix.Found) Grid {
 	sortRows(g.Rows)
 	for i, column := range columns {
 		for _, row := range g.Rows {
-			p.chooseRun(row, column, &row.Cells[i])
+			cell := &row.Cells[i]
+			p.chooseRun(row, column, cell)
+			cell.IsLatent = cell.Sign.IsFailure() && checktable.IsAboutCause(cell.Run.Setup, cell.Property)
 		}
 		j.addConditions(g.Rows, i)
 	}

@@ -15,7 +15,7 @@ import (
 // pointKeys are the words with which an indented line of a point can begin.
 var pointKeys = []string{
 	"kind", "preset", "set", "then", "search", "rule", "unlike", "cell", "step", "claim", "headline", "short", "row", "if", "note",
-	"needs", "recorded", "control", "partly", "outside", "evidence", "new", "old", "default",
+	"patched-if", "run", "needs", "recorded", "control", "partly", "outside", "evidence", "new", "old", "default",
 }
 
 // checkSyntax returns the first mistake in the text of a point, or nil.
@@ -28,7 +28,7 @@ func checkSyntax(s *engine.Scenario, point answer.Statement) error {
 		return fmt.Errorf("%q begins with none of %s", line, strings.Join(pointKeys, ", "))
 	}
 	switch {
-	case point.Has("if"), point.Has("note"):
+	case point.Has("if"), point.Has("patched-if"), point.Has("note"):
 		return errors.New("if and note take words, on the same line")
 	case point.Value("partly") != "":
 		return errors.New("partly takes no value: say in the point's words which part only the model has shown")
@@ -42,6 +42,11 @@ func checkSyntax(s *engine.Scenario, point answer.Statement) error {
 	}
 	if point.Has("old") && (point.Topic != answer.Leaves || point.Kind() != answer.Gap || point.IsNew()) {
 		return errors.New("only a gap under leaves: that is not new can be old")
+	}
+	for _, codes := range point.Values("run") {
+		if _, unknown := s.Schedule(codes); len(unknown) > 0 {
+			return fmt.Errorf("run takes the codes of events, and not %q", codes)
+		}
 	}
 	for _, id := range point.Values("claim") {
 		if !slices.ContainsFunc(s.Claims, func(c claim.Claim) bool { return c.ID == id }) {

@@ -57,7 +57,7 @@ func describeBeyondPatch(g patch.Grid, column int) string {
 func describeCondition(s *engine.Scenario, row patch.Row) string {
 	var all []string
 	if condition := row.Condition(); condition != "" {
-		all = append(all, sentences.Sentence("only if "+condition))
+		all = append(all, sentences.Sentence(string(row.ConditionReach())+" "+condition))
 	}
 	if row.Statement().Has("old") {
 		all = append(all, "The patch is not meant to fix it.")
@@ -207,7 +207,7 @@ func explainSigns(g patch.Grid, columns int) (says string) {
 		means string
 	}{
 		{patch.Adds, "the unpatched code does not have it in the same settings"},
-		{patch.Worsens, "the unpatched code has it too, but the fix causes it in more orders or on more nodes"},
+		{patch.Worsens, "the unpatched code has it too, but the fix causes it in further orders or on more nodes"},
 		{patch.Unfinished, "a search has not ended, or is inconclusive"},
 	} {
 		hasSign := func(r patch.Row) bool {

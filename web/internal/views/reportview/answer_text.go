@@ -144,7 +144,7 @@ func (c comment) formatTable() string {
 }
 
 func (c comment) describeCell(cell patch.Cell) string {
-	return page.JoinNonEmpty(" ", cell.Sign.Mark(), cell.Sign.String(), describeLimits(c.Scenario, cell))
+	return page.JoinNonEmpty(" ", cell.Sign.Mark(), cell.Word(), describeLimits(c.Scenario, cell))
 }
 
 func (c comment) describeClosing(row patch.Row) string {

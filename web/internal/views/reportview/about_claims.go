@@ -29,11 +29,10 @@ func (v aboutView) hasLabel(label claim.Label) bool {
 
 // claimsSummary says how many claims there are, and how many have each result in the table.
 func (v aboutView) claimsSummary() string {
-	n := len(v.Scenario.Claims)
-	if n == 0 {
+	if len(v.Scenario.Claims) == 0 {
 		return "The claims of this ticket are not in the model yet"
 	}
-	says := sentences.Count(n, "claim of the ticket", "claims of the ticket")
+	says := countClaims(v.Scenario.Claims)
 	if v.More { // some claims are still being tested
 		return says
 	}
@@ -50,6 +49,24 @@ func (v aboutView) claimsSummary() string {
 		says += ", " + sentences.Count(background, "gives", "give") + " only background"
 	}
 	return says
+}
+
+// countClaims says how many claims the ticket makes, and how many only the model's authors make.
+func countClaims(all []claim.Claim) string {
+	own := 0
+	for _, c := range all {
+		if c.Label == claim.LabelModel {
+			own++
+		}
+	}
+	ofTicket := sentences.Count(len(all)-own, "claim of the ticket", "claims of the ticket")
+	switch own {
+	case 0:
+		return ofTicket
+	case len(all):
+		return sentences.Count(own, "claim", "claims") + " about the model alone"
+	}
+	return fmt.Sprintf("%s, and %d about the model alone", ofTicket, own)
 }
 
 // countLimitedClaims returns the number of claims that are confirmed, but fail in another setup.

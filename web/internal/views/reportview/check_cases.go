@@ -105,14 +105,18 @@ func (v checkView) neededSetups() (all []engine.Setup) {
 // propertyTitles caches the titles of the properties of declared setups that have no result yet.
 type propertyTitles struct{ bySetup sync.Map }
 
-// columnsOf returns the titles of all properties that a listed case has. Those that some case violates come first,
-// because a wide table has its last columns out of sight.
+// columnsOf returns the titles of all properties that apply to a listed case. Where one does not apply, it has a longer
+// title, which must not get a second column. Those that some case violates come first, because a wide table has its
+// last columns out of sight.
 func (t *propertyTitles) columnsOf(v checkView) []string {
 	var all []string
 	isViolated := map[string]bool{}
 	for _, setup := range v.listedCases() {
 		var titles []string
 		for _, a := range v.Search(setup).Result.Answers {
+			if a.Inapplicable != "" {
+				continue
+			}
 			titles = append(titles, a.Title)
 			isViolated[a.Title] = isViolated[a.Title] || v.judge(setup, a).IsViolation()
 		}
@@ -134,8 +138,7 @@ func (t *propertyTitles) of(setup engine.Setup, contain func(func())) (titles []
 		return cached.([]string)
 	}
 	contain(func() {
-		m := setup.Machine()
-		for _, verdict := range m.Check(m.Start()) {
+		for _, verdict := range applicableProperties(setup) {
 			titles = append(titles, verdict.Title)
 		}
 	})

@@ -18,11 +18,11 @@ func TestThreeRowsWithTheSameResultsBecomeOne(t *testing.T) {
 		{name: "two alike rows stay apart", id: "hdds-17458", want: []string{"none", "only om1", "only om2", "both"}},
 		{
 			name: "four rows fail alike, and four pass", id: "hdds-16832",
-			want: []string{"none · only om2 · only om3 · only om2 and om3", "only om1 · only om1 and om2 · only om1 and om3 · all"},
+			want: []string{"om1 is unpatched", "om1 is patched"},
 		},
 		{
 			name: "the page's own setup keeps its row", id: "hdds-16832", choices: "b=add-always",
-			want: []string{"none · only om3 · only om2 and om3", "only om1 · only om1 and om2 · only om1 and om3 · all", "only om2"},
+			want: []string{"none · only om3 · only om2 and om3", "om1 is patched", "only om2"},
 		},
 	} {
 		var got []string
@@ -42,7 +42,7 @@ func TestEachSetOfNodesStandsOnceWithItsOwnResults(t *testing.T) {
 		shown := v.frameTables().sets.rows
 		for _, row := range rowsOf(v) {
 			holders := slices.DeleteFunc(slices.Clone(shown), func(merged tableRow) bool {
-				return !slices.Contains(strings.Split(merged.name, " · "), row.name)
+				return !standsFor(merged, row)
 			})
 			if len(holders) != 1 {
 				t.Errorf("%s: %q stands in %d rows, want 1", s.ID, row.name, len(holders))
@@ -53,6 +53,14 @@ func TestEachSetOfNodesStandsOnceWithItsOwnResults(t *testing.T) {
 			}
 		}
 	}
+}
+
+// standsFor reports whether the name of a merged row covers the set of nodes of another row.
+func standsFor(merged, row tableRow) bool {
+	if node, state, isAboutNode := strings.Cut(merged.name, " is "); isAboutNode {
+		return row.IsPatched[slices.Index(row.nodes, node)] == (state == "patched")
+	}
+	return slices.Contains(strings.Split(merged.name, " · "), row.name)
 }
 
 func wordsOfResults(row tableRow) []string {

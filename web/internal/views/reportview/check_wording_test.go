@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine"
+	"interleave/engine/claim"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/hdds17579"
 	"interleave/web/internal/searches"
@@ -24,12 +24,14 @@ func TestEachPropertyHasOneColumn(t *testing.T) {
 }
 
 func TestOwnClaimsDoNotCountAsTheTickets(t *testing.T) {
-	for id, want := range map[string]string{
-		"hdds-16832": "39 claims of the ticket, and 2 about the model alone",
-		"hdds-17458": "claims of the ticket",
+	stated, own := claim.Claim{Label: claim.LabelRun}, claim.Claim{Label: claim.LabelModel}
+	for want, claims := range map[string][]claim.Claim{
+		"2 claims of the ticket":                             {stated, stated},
+		"1 claim of the ticket, and 2 about the model alone": {stated, own, own},
+		"1 claim about the model alone":                      {own},
 	} {
-		if got := countClaims(engine.Find(reports(), id).Claims); !strings.HasSuffix(got, want) {
-			t.Errorf("%s has %q, want %q", id, got, want)
+		if got := countClaims(claims); got != want {
+			t.Errorf("the claims are counted as %q, want %q", got, want)
 		}
 	}
 }

@@ -94,17 +94,24 @@ func TestRetryThatSucceeds(t *testing.T) {
 		steps []string
 		want  symptom.Answer
 	}{
-		{name: "no retry", steps: []string{installBegins, throws}, want: symptom.Bug},
+		{name: "the log ends before the retry", steps: []string{installBegins, throws}, want: symptom.Maybe},
+		{name: "the retry fails", steps: []string{installBegins, throws, installBegins, throws}, want: symptom.Bug},
+		{name: "only the errors", steps: []string{throws, throws}, want: symptom.Bug},
+		{name: "a restart between two exceptions", steps: []string{installBegins, throws, restart, installBegins, throws}, want: symptom.Maybe},
 		{name: "the same leader", steps: []string{installBegins, throws, installBegins, downloadBegins, installEnds}, want: symptom.Maybe},
 		{name: "no line of the download", steps: []string{installBegins, throws, installBegins, installEnds}, want: symptom.Maybe},
 		{name: "the first leader is cut off", steps: []string{throws, installBegins, downloadBegins, installEnds}, want: symptom.Maybe},
 		{name: "an exception after the lookup", steps: []string{installBegins, downloadBegins, installThrows}, want: symptom.Maybe},
-		{name: "a restart", steps: []string{installBegins, throws, restart, installBegins, downloadBegins, installEnds}, want: symptom.Bug},
-		{name: "the same without a message", steps: []string{installBegins, installThrows, restart, installBegins, downloadBegins, installEnds}, want: symptom.Bug},
+		{name: "a restart", steps: []string{installBegins, throws, installBegins, throws, restart, installBegins, downloadBegins, installEnds}, want: symptom.Bug},
+		{
+			name:  "the same without a message",
+			steps: []string{installBegins, installThrows, installBegins, installThrows, restart, installBegins, downloadBegins, installEnds},
+			want:  symptom.Bug,
+		},
 		{name: "the leader is added late", steps: []string{installBegins, throws, addedLate, installBegins, downloadBegins, installEnds}, want: symptom.Maybe},
 		{
 			name:  "another leader",
-			steps: []string{installBegins, throws, otherLeader(installBegins), otherLeader(downloadBegins), installEnds},
+			steps: []string{installBegins, throws, installBegins, throws, otherLeader(installBegins), otherLeader(downloadBegins), installEnds},
 			want:  symptom.Bug,
 		},
 	} {

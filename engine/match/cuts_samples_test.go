@@ -210,12 +210,15 @@ func (p bugProfile) sampleOfRun(random *rand.Rand, setup engine.Setup, schedule 
 
 var failedInstall = regexp.MustCompile(`from leader OM (\S+) .*\n(?:.*(?:Service|Monitor|Handler|StateMachine|OzoneManager): .*\n)*?.*NullPointerException`)
 
-// showsLastingException reports whether a log has an exception of HDDS-16832 after which the OM does not reach that leader
-// before it restarts.
+// showsLastingException reports whether a log has an exception of HDDS-16832 that the next one repeats, and after which
+// the OM does not reach that leader before it restarts.
 func showsLastingException(log string) bool {
 	for _, m := range failedInstall.FindAllStringSubmatchIndex(log, -1) {
 		untilRestart, _, _ := strings.Cut(log[m[1]:], "Initializing OM Snapshot Provider")
-		if !strings.Contains(untilRestart, "from Leader OM "+log[m[2]:m[3]]+".") {
+		leader := log[m[2]:m[3]]
+		next := failedInstall.FindStringSubmatch(untilRestart)
+		isRepeated := next != nil && next[1] == leader
+		if isRepeated && !strings.Contains(untilRestart, "from Leader OM "+leader+".") {
 			return true
 		}
 	}

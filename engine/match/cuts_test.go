@@ -232,6 +232,9 @@ func (p bugProfile) brokenRule(s sample, whole symptom.Diagnosis, files logFiles
 	if got.Answer == symptom.Bug && !s.fails {
 		return "a run without the failure must not get bug"
 	}
+	if got.Answer == symptom.Bug && whole.Answer != symptom.Bug {
+		return "a cut must not give bug if the complete logs do not"
+	}
 	if got.Answer != symptom.NoSign {
 		return ""
 	}

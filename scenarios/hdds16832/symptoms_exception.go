@@ -16,11 +16,25 @@ type failedInstall struct {
 	// a message, the OM began a download that never got to that leader.
 	isInLookup bool
 	retry      []symptom.Seen // a later line in which the same snapshot provider reaches that leader; the bug rules it out
+	repeat     []symptom.Seen // the next exception in the lookup of that leader, before any such line
+}
+
+// showsBug reports whether the lookup keeps failing. One exception does not show that: it has another cause too, which
+// a retry overcomes, and the log may end before that retry.
+func (f *failedInstall) showsBug() bool {
+	return f.isInLookup && f.repeat != nil && f.retry == nil
 }
 
 // mayBeFrom reports whether the install may have been from a leader.
 func (f *failedInstall) mayBeFrom(leader string) bool {
 	return f.begun == nil || leader == "" || leaderOf(f.begun) == leader
+}
+
+// isRepeatedBy reports whether a later exception repeats f. Two files may have the same line.
+func (f *failedInstall) isRepeatedBy(later *failedInstall) bool {
+	isCopy := later.thrown.At == f.thrown.At && later.thrown.File != f.thrown.File
+	bothInLookup := f.isInLookup && later.isInLookup
+	return bothInLookup && !isCopy && f.mayBeFrom(leaderOf(later.begun))
 }
 
 // leaderOf returns the leader of the install that a line begins, or "" without that line.
@@ -40,8 +54,16 @@ func diagnoseExceptions(e symptom.Evidence) (symptom.Diagnosis, bool) {
 	if all == nil {
 		return symptom.Diagnosis{}, false
 	}
-	if i := slices.IndexFunc(all, func(f *failedInstall) bool { return f.isInLookup && f.retry == nil }); i >= 0 {
+	if i := slices.IndexFunc(all, (*failedInstall).showsBug); i >= 0 {
 		return diagnoseFailure(e, all[i]), true
+	}
+	if i := slices.IndexFunc(all, func(f *failedInstall) bool { return f.isInLookup && f.retry == nil }); i >= 0 {
+		thrown := all[i].thrown
+		return symptom.Diagnosis{
+			Answer: symptom.Maybe, Lines: []symptom.Seen{thrown},
+			Reason: fmt.Sprintf("The snapshot provider of %s did not know the leader, as with this bug. But no line shows that a retry failed too.", thrown.Node),
+			Advice: "Give the lines that follow this exception. With this bug, it repeats until the OM restarts or the leader changes.",
+		}, true
 	}
 	if i := slices.IndexFunc(all, func(f *failedInstall) bool { return f.retry == nil }); i >= 0 {
 		return symptom.Diagnosis{
@@ -87,6 +109,9 @@ func findFailedInstalls(own symptom.Evidence) (all []*failedInstall) {
 			hasNoMessage := strings.HasSuffix(strings.ToLower(s.Text), "nullpointerexception")
 			missedLeader := begun != nil && !known[leader] && begun[0].Span.Contains(s.At)
 			f := &failedInstall{thrown: s, begun: begun, isInLookup: strings.Contains(s.Text, "getOMDBCheckpoint") || hasNoMessage && missedLeader}
+			if len(open) > 0 && open[len(open)-1].isRepeatedBy(f) {
+				open[len(open)-1].repeat = []symptom.Seen{s}
+			}
 			all = append(all, f)
 			open = append(open, f)
 			begun = nil
@@ -95,10 +120,10 @@ func findFailedInstalls(own symptom.Evidence) (all []*failedInstall) {
 	return all
 }
 
-// diagnoseFailure returns the answer bug for an exception in the lookup of the leader.
+// diagnoseFailure returns the answer bug for a repeated exception in the lookup of the leader.
 func diagnoseFailure(e symptom.Evidence, f *failedInstall) symptom.Diagnosis {
 	d := symptom.Diagnosis{
-		Answer: symptom.Bug, Lines: slices.Concat(f.begun, []symptom.Seen{f.thrown}),
+		Answer: symptom.Bug, Lines: slices.Concat(f.begun, []symptom.Seen{f.thrown}, f.repeat),
 		Reason: fmt.Sprintf("%s cannot install a checkpoint: its snapshot provider does not know the leader.", f.thrown.Node),
 		Roles:  []symptom.Role{{Log: f.thrown.Component, Model: omKeys[0]}},
 	}

@@ -1,6 +1,7 @@
 package match
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -29,20 +30,37 @@ func (l *Lines) filesOf(component string) []*logs.Log {
 	return []*logs.Log{&l.written[i].Log}
 }
 
-// spanOfFile returns the time that the file of an entry covers. Files that overlap there are copies of one log, and count
-// together. Rotated files do not, because one between them may be missing.
+// rotationGap is how many milliseconds may lie between two rotated files that count as one. A longer gap may hide a
+// whole file.
+const rotationGap = 1000
+
+// spanOfFile returns the time that the file of an entry covers. Files that overlap it, as copies do, or that follow it
+// within [rotationGap] count with it.
 func (l *Lines) spanOfFile(component string, e logs.Entry) symptom.Span {
-	span := symptom.Span{First: e.At, Last: e.At}
+	var spans []symptom.Span
 	for _, file := range l.filesOf(component) {
 		mayHaveEntry := file.Audit > 0
 		if !e.IsAudit() {
 			mayHaveEntry = !file.AuditOnly() && file.Least <= logs.Rank(e.Level)
 		}
-		if mayHaveEntry && spanOf(file).Contains(e.At) {
-			span = union(span, spanOf(file))
+		if mayHaveEntry {
+			spans = append(spans, spanOf(file))
 		}
 	}
-	return span
+	spans = append(spans, symptom.Span{First: e.At, Last: e.At})
+	slices.SortFunc(spans, func(a, b symptom.Span) int { return cmp.Compare(a.First, b.First) })
+	joined := spans[0]
+	for _, next := range spans[1:] {
+		switch {
+		case next.First <= joined.Last+rotationGap:
+			joined = union(joined, next)
+		case joined.Contains(e.At):
+			return joined
+		default:
+			joined = next
+		}
+	}
+	return joined
 }
 
 // spanOfLog returns the time from the first line of a node's log to the last, or [noSpan]. Audit logs do not count,

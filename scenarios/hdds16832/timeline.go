@@ -12,7 +12,7 @@ import (
 func (m *model) timeline() engine.Timeline[state] {
 	return engine.Timeline[state]{
 		Names: map[string]string{
-			"start": "Starts", "decommission": "Decommissioned", "elect": "Elected", "step-down": "Steps down", "reload": "Installs checkpoint",
+			"start": "Starts", "decommission": "Decommissioned", "elect": "Elected", "step-down": "Steps down", "reload": "Tells Ratis",
 			"cut": "Partitioned", "heal": "Reconnects", "crash": "Crashes", "restart": "Restarts",
 		},
 		KeyEvent: m.keyEvent, MessageLabel: m.messageLabel,
@@ -75,7 +75,7 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "elect":
 		key.Caption = name + " becomes the leader"
 	case t.Action == "reload":
-		key.Caption = name + " installs the checkpoint"
+		key.Caption = name + " tells Ratis that the checkpoint is installed"
 		key.From = key.Node + "/install"
 	case (t.Action == "start" || t.Action == "restart") && is.members.HasProvider:
 		key.Caption = name + " " + t.Action + "s, and builds its snapshot provider from the configuration"
@@ -94,8 +94,8 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 			key.Caption = name + " commits a write without " + omTitles[behind]
 		}
 	case t.Action == "install" && is.install.Status == ha.Downloaded:
-		key.Name = "Downloads"
-		key.Caption = name + " finds " + omTitles[is.install.From] + "’s address, and downloads the checkpoint"
+		key.Name = "Installs checkpoint"
+		key.Caption = name + " finds " + omTitles[is.install.From] + "’s address, and installs its checkpoint"
 		key.Subject = key.Node + "/install"
 		key.DecidedBy = providerSlot(is, x, is.install.From)
 	case t.Action == "install":

@@ -69,9 +69,14 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 		write := m.writeAt(&is.ring[x], (is.client.acked &^ was.client.acked).last())
 		key.Name = fmt.Sprint("Acks w", write)
 		key.Caption = name + " acknowledges write " + writeName(write)
+		if m.hasOnlyOneWrite() {
+			key.Caption = name + " has committed w1, and acknowledges it"
+		}
 		key.Caption += kit.Only(m.setup.Is("stall", "on") && !m.writesNeedBucket, fmt.Sprint(", to bucket b", bucketOf(write)+1))
 		key.Subject = "client/acked"
 		key.From = logCell(x, (is.client.acked &^ was.client.acked).last())
+	case m.hasOnlyOneWrite() && is.ring[x].Term == 1 && (t.Action == "write" || t.Action == "replicate"):
+		return m.firstWriteKeyEvent(t)
 	case t.Action == "hand" && m.queuesEarlierWrite(is, x):
 		write := writeName(m.writeAt(&is.ring[x], is.oms[x].Handed))
 		key.Name = "Queues " + write
@@ -102,6 +107,30 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 		key.Name = fmt.Sprint("Applies w", write)
 		key.Caption = fmt.Sprintf("%s applies w%d, the last acknowledged write that it lacked", name, write)
 		key.Subject = name + "/key/" + writeName(write)
+	}
+	return key
+}
+
+// hasOnlyOneWrite reports whether the run is short enough to show how its write is replicated.
+func (m *model) hasOnlyOneWrite() bool { return m.setup.Is("before", "1") && m.setup.Is("after", "0") }
+
+// firstWriteKeyEvent follows the write w1 into the logs of om1 and om2. Its acknowledgement tells of the commit.
+func (m *model) firstWriteKeyEvent(t engine.Transition[state]) engine.KeyEvent {
+	const entry = 2 // it follows the leader's startup entry
+	x := t.At[0]
+	name := omArgs[x].Name
+	key := engine.KeyEvent{Node: name}
+	switch {
+	case t.Action == "write":
+		key.Name = "Logs w1"
+		key.Caption = name + " appends write w1 to its Raft log"
+		key.Subject = logCell(x, entry)
+	case t.Action == "replicate" && t.At[1] == om2 && t.Before.ring[om2].Last < entry && t.After.ring[om2].Last >= entry:
+		key.Node = omArgs[om2].Name
+		key.Name = "Gets w1"
+		key.Caption = name + " replicates w1 to " + key.Node
+		key.Subject = logCell(om2, entry)
+		key.From = logCell(x, entry)
 	}
 	return key
 }

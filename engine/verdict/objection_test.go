@@ -48,6 +48,7 @@ func TestObjections(t *testing.T) {
 	const goodFix = "hdds-17458?v=om1.cache-over-db-ids.om2.cache-over-db-ids&k=15&p=report"
 	const luckyFix = "hdds-17458?v=om1.wait-one.om2.wait-one&p=half-step"
 	const omittedFix = "hdds-17579?v=om1.term-check-laf-reject.om2.term-check-laf-reject&p=lesson"
+	const closesAGap = "hdds-17579?v=om1.term-check-laf-reject.om2.term-check-laf-reject.om3.term-check-laf-reject&e=a2.s2.f2.rd2-f.ix2.sv2&p=limit&x=continues.limit"
 	const sharesAGap = "hdds-17579?v=om1.all-four&p=limit-single"
 	for _, c := range []struct {
 		name    string
@@ -88,7 +89,11 @@ func TestObjections(t *testing.T) {
 			want: verdict.NotSearched,
 		},
 		{
-			name: "an omitted fix that fails where the patch fails too", reports: stored, link: sharesAGap,
+			name: "a follow-up that closes this gap, and leaves another", reports: stored, link: closesAGap,
+			want: verdict.NoObjection,
+		},
+		{
+			name: "an omitted fix that fails where the patch fails too, and no stored search clears", reports: unstored, link: sharesAGap,
 			want: verdict.FailsInSettings,
 		},
 	} {

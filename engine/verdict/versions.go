@@ -50,6 +50,9 @@ func (v *Verdict) withObjection(b Box) Box {
 	var objection Objection
 	if looksLikeCure(b, v.Versions[unpatchedBox]) {
 		objection = table.objectionTo(b.Of)
+		if objection.Kind == FailsInSettings && table.closesFailure(b.Setup, v.Versions[patchedBox].Of) {
+			objection = Objection{} // like the patch, it need not close every other gap
+		}
 	} else if b.showsCure() && IsPartialUpgrade(b.Setup) {
 		objection.Kind = NothingToPrevent
 	}
@@ -62,6 +65,17 @@ func (v *Verdict) withObjection(b Box) Box {
 func (v *Verdict) patchEndsBadly() bool {
 	patched := v.Versions[patchedBox].Of
 	return patched != nil && patched.Extended.EndsBadly()
+}
+
+// closesFailure reports whether all nodes have one fix, and a stored search of their setup shows that the property which
+// the patched run violates always holds with it.
+func (t *storedTable) closesFailure(setup engine.Setup, patched *analysis.Result) bool {
+	if patched == nil || IsPartialUpgrade(setup) {
+		return false
+	}
+	result, isStored := t.findResult(setup)
+	answer, hasAnswer := result.Answer(patched.Extended.EndingProperty())
+	return isStored && hasAnswer && OfProperty(setup, answer).Kind == Safe
 }
 
 // looksLikeCure reports whether the versions of a box seem to remove a failure or a defect of the unpatched version.

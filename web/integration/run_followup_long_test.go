@@ -10,16 +10,9 @@ import (
 	"interleave/engine/compare"
 )
 
-// afterFollowUp returns the link of the last stop of HDDS-16810.
-func afterFollowUp(t *testing.T) string {
-	t.Helper()
-	stops := followMainButton(t, linkToEnd(t, "/s/hdds-16810?p=patched-b"))
-	return stops[len(stops)-1]
-}
-
 func TestFollowUpIsEasyToLeave(t *testing.T) {
 	t.Parallel()
-	end := afterFollowUp(t)
+	end := lastStopOf(t, linkToEnd(t, "/s/hdds-16810?p=patched-b"))
 	followUp := addressOf(t, end)
 
 	t.Run("boxes", func(t *testing.T) {

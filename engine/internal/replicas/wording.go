@@ -100,6 +100,14 @@ func (s *Step) Summary() string {
 	return ""
 }
 
+// DownAndBehind returns words such as "om3 is down" if replicas lag, and all of them are down. Otherwise it returns "".
+func (s *Step) DownAndBehind() string {
+	if s.Relation() != Lags || !s.lagsOnlyOn(s.shot.down) {
+		return ""
+	}
+	return clause(s.shot.down, "is down", "are down")
+}
+
 // Label returns the words for a lane, or "" if the name of the relation says all.
 func (s *Step) Label() string {
 	switch c := s.decidingColumn(); c.Relation {

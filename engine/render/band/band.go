@@ -71,8 +71,9 @@ type Band struct {
 	trace     engine.Trace
 	replicas  *replicas.Run
 	stretches []stretch
-	lastStep  int  // the step at the right end
-	isChecked bool // the scenario has properties that the run could violate
+	lastStep  int    // the step at the right end
+	endLabel  string // says why the replicas stay apart at the end, or is ""
+	isChecked bool   // the scenario has properties that the run could violate
 
 	startOf func(step int) int // see Along; nil: the steps are evenly spaced
 }
@@ -112,6 +113,9 @@ func OfOutcomes(f *analysis.ExtendedRun, last int) *Band {
 		default:
 			b.addComparedStep(n)
 		}
+	}
+	if end := f.Trace.Len(); last >= end && b.moodAt(end) == moodLag {
+		b.endLabel = b.replicas.At(end).DownAndBehind()
 	}
 	b.stretches[len(b.stretches)-1].last = last // after its tail a run stays as it is
 	return b
@@ -185,8 +189,14 @@ func (b *Band) Blind() *Band {
 func (b *Band) WithoutNames(names []string) *Band {
 	plain := *b
 	plain.stretches = nil
+	hasName := func(label string) bool {
+		return slices.ContainsFunc(names, func(name string) bool { return strings.Contains(label, name) })
+	}
+	if hasName(b.endLabel) {
+		plain.endLabel = ""
+	}
 	for _, s := range b.stretches {
-		if s.mood == moodLag && slices.ContainsFunc(names, func(name string) bool { return strings.Contains(s.label, name) }) {
+		if s.mood == moodLag && hasName(s.label) {
 			s.label = ""
 		}
 		plain.addStep(s.first, s.mood, s.label)

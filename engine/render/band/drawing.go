@@ -48,6 +48,9 @@ type bandWord struct {
 	x           float64 // in percent
 }
 
+// endLabelWidth is the room for the label at the right end of a band.
+const endLabelWidth = Width / 3
+
 // words returns the labels to draw on the band. A stretch shows its word if the band is wide enough, and otherwise
 // only its sign, if that fits. If several stretches have the same word, only the widest is labelled. "agree" is
 // written only on a stretch that reaches the last step.
@@ -55,6 +58,13 @@ func (b *Band) words() (all []bandWord) {
 	width := func(s stretch) int {
 		left, right := b.edges(s)
 		return right - left
+	}
+	lastX := Width
+	if b.endLabel != "" {
+		// Its own stretch may be one step wide. Without the label, an earlier one would seem to say how the run ends.
+		lastX -= endLabelWidth
+		need := (textwidth.Of(b.endLabel) + 0.4) * Width / endLabelWidth
+		all = append(all, bandWord{b.endLabel, string(moodLag) + " at-end " + need.From(), 100})
 	}
 	worded := map[string]stretch{}
 	for _, s := range b.stretches {
@@ -70,6 +80,7 @@ func (b *Band) words() (all []bandWord) {
 			continue
 		}
 		left, right := b.edges(s)
+		right = min(right, lastX)
 		longer := textwidth.Widest + 1 // the band's width from which the word replaces the sign
 		for _, text := range []string{s.word(), lookOf(s.mood).sign} {
 			need := (textwidth.Of(text) + 0.4) * Width / textwidth.Em(max(1, right-left))

@@ -63,6 +63,8 @@ func (com Commentary) Headline(drawn scene.Scene) Headline {
 		h.IsFinale = true
 		if f.HasConverged(step) {
 			h.Line = convergedText + "."
+		} else if down := f.Replicas().At(step).DownAndBehind(); down != "" {
+			h.Line = down + ", so the replicas cannot converge without a restart."
 		}
 		leadWith(com.describeAchievement(), h.Line)
 	case com.failsAt(step):

@@ -268,7 +268,7 @@ func groupBy[T any](all []T, key func(T) string) [][]T {
 
 // blockedEventLines returns lines that name the given events, which cannot happen now. It merges
 // those of one action, as in "om1 or om2 flushes". If that leaves more than three lines, it returns
-// one line for each component instead, which lists its actions.
+// one line for each action instead.
 func blockedEventLines(r *steprun.Run, all []engine.Choice) []string {
 	const most = 3 // lines
 	var lines []string
@@ -279,12 +279,12 @@ func blockedEventLines(r *steprun.Run, all []engine.Choice) []string {
 		return lines
 	}
 	lines = nil
-	for _, own := range groupBy(all, func(c engine.Choice) string { return c.Event.Component }) {
-		var actions []string
-		for _, c := range own {
-			actions = append(actions, c.Event.Action)
+	for _, same := range groupBy(all, func(c engine.Choice) string { return c.Event.Action }) {
+		line := same[0].Event.Label // it stands for the other events of its action
+		if len(same) > 1 {
+			line += fmt.Sprintf(" (and %d similar)", len(same)-1)
 		}
-		lines = append(lines, r.Addr().Scenario.TitleOf(own[0].Event.Component)+": "+strings.Join(slices.Compact(actions), ", "))
+		lines = append(lines, line)
 	}
 	return lines
 }

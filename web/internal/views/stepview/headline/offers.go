@@ -35,6 +35,23 @@ func deadEndButton(r *steprun.Run) controls.Button {
 	return playPresetButton(r, "other-run", preset)
 }
 
+// ticketRunButton returns the main button at a preset's failure that neither the unpatched code nor the patch has, as in
+// an old release. The patch has nothing to show there, so the button plays the ticket's run.
+func ticketRunButton(r *steprun.Run) controls.Button {
+	report, hasReport := r.Addr().Scenario.ReportPreset()
+	own, isPreset := r.MatchingPreset()
+	if !hasReport || !isPreset || own.IsReport() || !r.HasFailed() || !r.Verdict().IsMixed() {
+		return controls.Button{}
+	}
+	for _, box := range r.Verdict().Boxes {
+		if box.Setup != r.Setup() && (box.Of == nil || box.Of.Extended.Marks.Failure >= 0) {
+			return controls.Button{}
+		}
+	}
+	report.Offer.Label = "See the ticket’s run"
+	return playPresetButton(r, "other-run", report)
+}
+
 // offerAtLimit returns what is fair to say at a failure of the patch that the ticket states, and a link to a run in
 // which the patch does better. It returns "" if the report has no such run with the settings of r.
 func offerAtLimit(r *steprun.Run) (line string, link controls.Button) {
@@ -57,13 +74,18 @@ func differsOnlyInBounds(setup, other engine.Setup) bool {
 	})
 }
 
-// playPresetButton returns the button of an offer, which plays its preset from the start to the end of its tail.
+// playPresetButton returns the button of an offer, which plays its preset from the start to its failure, or else to the
+// end of its tail.
 func playPresetButton(r *steprun.Run, id string, preset engine.Preset) (b controls.Button) {
 	r.TryModelCall(func() {
 		at, _ := r.Places().Preset(r.Addr().Scenario, preset.Name)
 		f := analysis.Analyze(r.Replays().Known(), at).Extended
-		b = related.PlayButton(r, id, preset.Offer.Label, f.StepInto(at, steprun.LastTailStep(f)).At(0), 0)
-		b.Attributes["data-plays-to"] = fmt.Sprint(steprun.LastTailStep(f))
+		last := steprun.LastTailStep(f)
+		if f.Marks.Failure >= 0 {
+			last = min(last, f.Marks.Failure)
+		}
+		b = related.PlayButton(r, id, preset.Offer.Label, f.StepInto(at, last).At(0), 0)
+		b.Attributes["data-plays-to"] = fmt.Sprint(last)
 		b.Attributes["data-opening"] = "Another run: " + setupwords.RunTitle(at.Scenario, preset) + "\n" + sentences.Sentence(preset.Title)
 		b.Attributes["data-unseen"] = true
 	})

@@ -22,6 +22,9 @@ func sequelButton(r *steprun.Run) (b controls.Button, c continuation.Continuatio
 	if c = continuationOf(r); c.IsSet() {
 		return continuationButton(r, c), c
 	}
+	if b = ticketRunButton(r); b.Link.IsSet() {
+		return b, c
+	}
 	return deadEndButton(r), c
 }
 

@@ -2,6 +2,10 @@
 import { stepAtPosition } from "./timeline.js";
 
 let isScrubbing = false;
+let moves = 0; // of the slider, since the pointer was pressed
+
+/** Reports whether the slider's input belongs to a drag that has moved the slider before. */
+export const continuesDrag = () => isScrubbing && moves > 1;
 
 /**
  * Moves the slider to the step under the pointer. In a history, that is the step whose value is there.
@@ -26,7 +30,9 @@ function isOnTimeline(target) {
   return !!target.closest(".lines")?.querySelector("#slider");
 }
 
+addEventListener("input", () => moves++, true);
 addEventListener("pointerdown", (event) => {
+  moves = 0;
   isScrubbing = !event.button && isOnTimeline(event.target);
   if (isScrubbing && event.pointerType === "mouse") moveSliderToPointer(event); // a finger may be about to scroll
 });

@@ -2,7 +2,7 @@
 import { enqueue, isStepPage, navigate, newestPosition, pendingRequest, shownPage } from "../navigation/navigation.js";
 import { view } from "../base/page.js";
 import { isPressWaitingForEngine } from "../navigation/prerendered.js";
-import "../base/scrub.js";
+import { continuesDrag } from "../base/scrub.js";
 import { keepsVote } from "../teach/room.js";
 import { moveTargets, runAtStep } from "../navigation/stepaddress.js";
 import { takeContinuation } from "../run/wayon.js";
@@ -80,8 +80,10 @@ addEventListener("input", ({ target }) => {
   if (!(target instanceof HTMLInputElement) || target.id !== "slider") return;
   const step = Number(target.value);
   enqueue({
-    act: () => hasSteps() && !keepsVote() && goToStep(step, "replace"),
+    act: () => hasSteps() && !keepsVote() && goToStep(step, "push"),
     joins: () => canJoinPendingStep(step),
+    isGrouped: true,
+    continuesGesture: continuesDrag(),
     series: "slider",
   });
 });

@@ -21,6 +21,7 @@ func taskOf(e engine.EventInfo) task { return task{e.Component, string(e.Group)}
 //	the tree first    (ra2) wt2  ra2
 func Repeat(events engine.Schedule, from, to engine.Machine) engine.Schedule {
 	all := to.Events()
+	infos := describe(events, to)
 	old := startOf(from)
 	target := startOf(to)
 	waiting := map[task]int{}
@@ -41,7 +42,7 @@ func Repeat(events engine.Schedule, from, to engine.Machine) engine.Schedule {
 			continue
 		}
 		delete(waiting, own)
-		next := nextOfTask(events, i, to)
+		next := nextOfTask(infos, i)
 		isRepeatedAlready := next >= 0 && events[next] == all[blocked].Event
 		if target.allows(blocked) && !old.allows(blocked) && !isRepeatedAlready {
 			target = target.after(blocked)
@@ -57,52 +58,65 @@ func Repeat(events engine.Schedule, from, to engine.Machine) engine.Schedule {
 //
 // An event that waits while other nodes do other work is no leftover. It marks the place where the old order has a race.
 func Leftovers(events engine.Schedule, from, to, final engine.Machine) (steps []int) {
-	old := engine.Replay(from, events)
-	run := engine.Replay(to, events)
-	needed := engine.Replay(final, events)
+	infos := describe(events, to)
+	happenedBefore := whichHappen(events, from)
+	happens := whichHappen(events, to)
+	isNeeded := whichHappen(events, final)
 	isSecondCopy := make([]bool, len(events))
 	for i, name := range events {
-		step := i + 1
-		partner := nextOfTask(events, i, to)
-		copied := nextOfTask(events, partner, to)
+		partner := nextOfTask(infos, i)
+		copied := nextOfTask(infos, partner)
 		hasCopy := copied >= 0 && events[copied] == name
-		if run.Steps[step].Happened() {
+		if happens[i] {
 			if hasCopy {
 				isSecondCopy[copied] = true
 			}
 			continue
 		}
-		isSwapped := hasCopy && hasOnlyLikeWork(run, step, partner+1)
-		isUsed := old.Steps[step].Happened() || needed.Steps[step].Happened() || !IsAutomatic(run.Event(step))
+		isSwapped := hasCopy && hasOnlyLikeWork(infos[i:partner+1])
+		isUsed := happenedBefore[i] || isNeeded[i] || !IsAutomatic(infos[i])
 		if isSwapped || isSecondCopy[i] || !isUsed {
-			steps = append(steps, step)
+			steps = append(steps, i+1)
 		}
 	}
 	return steps
 }
 
-// hasOnlyLikeWork reports whether all events between two steps have the action of one of these two.
-func hasOnlyLikeWork(run engine.Trace, first, last int) bool {
-	for step := first + 1; step < last; step++ {
-		if action := run.Event(step).Action; action != run.Event(first).Action && action != run.Event(last).Action {
-			return false
-		}
+// whichHappen reports for each event of a run whether it can happen. That takes far less time than a replay.
+func whichHappen(events engine.Schedule, m engine.Machine) []bool {
+	happens := make([]bool, len(events))
+	p := startOf(m)
+	for i, name := range events {
+		event, _ := m.Find(string(name))
+		p.state, happens[i] = p.quiet.Next(p.state, event)
 	}
-	return true
+	return happens
+}
+
+func describe(events engine.Schedule, m engine.Machine) []engine.EventInfo {
+	all := m.Events()
+	infos := make([]engine.EventInfo, len(events))
+	for i, name := range events {
+		event, _ := m.Find(string(name))
+		infos[i] = all[event]
+	}
+	return infos
+}
+
+// hasOnlyLikeWork reports whether all events have the action of the first or of the last.
+func hasOnlyLikeWork(events []engine.EventInfo) bool {
+	first, last := events[0], events[len(events)-1]
+	return !slices.ContainsFunc(events, func(e engine.EventInfo) bool { return e.Action != first.Action && e.Action != last.Action })
 }
 
 // nextOfTask returns the index of the next event with the same task as events[i]. It returns -1 if there is none, or if
 // i is -1.
-func nextOfTask(events engine.Schedule, i int, m engine.Machine) int {
+func nextOfTask(events []engine.EventInfo, i int) int {
 	if i < 0 {
 		return -1
 	}
-	taskNamed := func(name engine.Event) task {
-		event, _ := m.Find(string(name))
-		return taskOf(m.Events()[event])
-	}
-	own := taskNamed(events[i])
-	distance := slices.IndexFunc(events[i+1:], func(name engine.Event) bool { return taskNamed(name) == own })
+	own := taskOf(events[i])
+	distance := slices.IndexFunc(events[i+1:], func(e engine.EventInfo) bool { return taskOf(e) == own })
 	if distance < 0 {
 		return -1
 	}

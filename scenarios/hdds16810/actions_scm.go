@@ -273,7 +273,7 @@ func blocksDeleteStale(s *state, at engine.At) engine.Reason {
 	case replica.sequenceID == s.scm.sequenceID:
 		return engine.Because("its BCSID is the container's sequence ID")
 	case s.scm.goodReplicaCount() < replicationFactor:
-		return engine.Because("SCM has only {0} good replicas beside it, and wants 3", s.scm.goodReplicaCount())
+		return engine.Because("SCM wants 3 good replicas beside it, and has only {0}", s.scm.goodReplicaCount())
 	}
 	return engine.Reason{}
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/answer"
 	"interleave/engine/systems"
 )
 
@@ -93,20 +92,6 @@ func followUpChanges(setup engine.Setup) (titles []string) {
 		}
 	}
 	return titles
-}
-
-// IsFollowUpChoice reports whether a follow-up in answer.txt makes this choice, although the switch is no version. Such a
-// choice counts as part of the node's code, and not as a setting.
-func IsFollowUpChoice(s *engine.Scenario, sw engine.Switch, choice string) bool {
-	if sw.Version || choice == sw.Choices[0].Key {
-		return false
-	}
-	return slices.ContainsFunc(answer.Select(s.Answer, answer.FollowUp), func(followUp answer.Statement) bool {
-		changed, err := s.Setup(followUp.Value("set"))
-		// A statement cannot name a node that only other settings add, so the same switch of any node counts.
-		isSet := func(like engine.Switch) bool { return like.Title == sw.Title && changed.Is(like.Key, choice) }
-		return err == nil && slices.ContainsFunc(s.Switches, isSet)
-	})
 }
 
 func isAbsent(in engine.Setup, sw engine.Switch) bool { return sw.Absent != nil && sw.Absent(in) != "" }

@@ -42,7 +42,6 @@ func TestServeOpensBrowser(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := startServer(t, "serve", "--open", "--addr", "127.0.0.1:0", "--base", "https://example.org/viz/")
-	r.others = "Others reach it at https://example.org/viz/\n"
 	pipe, err := os.OpenFile(opened, os.O_RDWR, 0) // so that opening waits for nobody
 	if err != nil {
 		t.Fatal(err)

@@ -42,6 +42,9 @@ func startServerWithLog(t *testing.T, log io.Writer, args ...string) *testServer
 		args = append(args, "--data", t.TempDir())
 	}
 	r := &testServer{done: make(chan struct{})}
+	if i := slices.Index(args, "--base"); i >= 0 && args[0] == "serve" {
+		r.others = "Others reach it at " + strings.TrimSuffix(args[i+1], "/") + "/\n"
+	}
 	if log == nil {
 		log = &r.stderr
 	}
@@ -142,7 +145,6 @@ func TestServe(t *testing.T) {
 
 func TestServeBase(t *testing.T) {
 	r := startServer(t, "serve", "--addr", "127.0.0.1:0", "--base", "https://example.org/class/viz")
-	r.others = "Others reach it at https://example.org/class/viz/\n"
 	if want := "Interleave is at http://" + r.host + "/class/viz/\n"; r.line != want {
 		t.Errorf("it printed %q, not %q", r.line, want)
 	}

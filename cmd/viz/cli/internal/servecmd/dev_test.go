@@ -82,7 +82,7 @@ func TestDevServerReloads(t *testing.T) {
 	}
 	for _, c := range []struct{ file, from, to, path, shows string }{
 		{"scenarios/hdds13086/claims.txt", "So several reconciliations", "So many reconciliations", about, "So many reconciliations"},
-		{"scenarios/hdds13086/answer.txt", "may not be asked", "may go unasked", about, "may go unasked"},
+		{"scenarios/hdds13086/answer.txt", "may not be asked", "may go unasked", "/s/hdds-13086/check", "may go unasked"},
 		{"scenarios/hdds13086/stories/walk.txt", "## A replica moves", "## One replica moves", "/s/hdds-13086/walk/moves", "One replica moves"},
 	} {
 		edit(c.file, c.from, c.to)

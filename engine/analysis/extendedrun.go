@@ -76,6 +76,7 @@ type ExtendedRun struct {
 	// compareReplicas computes its result once for all copies of the extended run.
 	compareReplicas func() *replicas.Run
 	counter         *replicas.Counter // see Counter
+	derived         *sync.Map         // see derive
 }
 
 // fate says whether a failure can be avoided from a step, if only fair events follow.
@@ -121,6 +122,7 @@ func (ext *ExtendedRun) complete(replay Replayer) *ExtendedRun {
 	ext.markDifferenceFromUnpatched(replay)
 	ext.markReplicasAgreeAgain()
 	ext.compareReplicas = sync.OnceValue(ext.newComparison)
+	ext.derived = new(sync.Map)
 	ext.counter = replicas.NewCounter(ext.Trace)
 	ext.setEndOutcome()
 	ext.undone = resultOrZero(func() string { return ext.findUndoneWork(replay) })
@@ -140,6 +142,7 @@ func (ext *ExtendedRun) Enter(schedule engine.Schedule) *ExtendedRun {
 	}
 	entered := *ext
 	entered.Own = own
+	entered.derived = new(sync.Map)
 	entered.setEndOutcome()
 	return &entered
 }

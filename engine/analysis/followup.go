@@ -72,12 +72,19 @@ func (r *Result) canReorderFor(setup engine.Setup) bool {
 	if via == r.At.Setup {
 		return true
 	}
-	events, _ := reorder(r.source, r.At.Schedule, r.At.Setup, setup)
+	return derive(r.source.Extend(r.At.Setup, r.At.Schedule), validOrderFor{setup}, func() bool {
+		events, _ := reorder(r.source, r.At.Schedule, r.At.Setup, setup)
+		return takesAllEventsOf(r.source.Replay(via, events), r.source.Replay(r.At.Setup, r.At.Schedule))
+	})
+}
+
+// takesAllEventsOf reports whether each event happens in a run at least as often as in another.
+func takesAllEventsOf(run, other engine.Trace) bool {
 	missing := map[engine.Event]int{}
-	for _, event := range eventsTaken(r.source.Replay(via, events)) {
+	for _, event := range eventsTaken(run) {
 		missing[event]--
 	}
-	for _, event := range eventsTaken(r.source.Replay(r.At.Setup, r.At.Schedule)) {
+	for _, event := range eventsTaken(other) {
 		missing[event]++
 		if missing[event] > 0 {
 			return false

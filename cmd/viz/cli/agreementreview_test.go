@@ -26,6 +26,7 @@ func TestOutputsSayOnceThatNoMaintainerHasReviewedThem(t *testing.T) {
 		"viz check":        runViz(search...).stdout,
 		"viz check --json": runViz(append(search, "--json")...).stdout,
 		"viz step --brief": runViz("step", finding, "--brief").stdout,
+		"viz list":         runViz("list", "hdds-16810").stdout,
 		"the picture":      verdictInPicture(t, finding).says,
 	}
 	for _, format := range []string{"jira", "markdown"} {

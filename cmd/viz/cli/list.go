@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -11,6 +12,7 @@ import (
 	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/answer"
 	"interleave/engine/export/runjson"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
@@ -187,6 +189,10 @@ func (l scenarioListing) Text() string {
 		}
 		out.WriteLine("      setup   ", preset.Setup)
 		out.WriteLine("      events  ", preset.Events)
+	}
+	hasFinding := slices.ContainsFunc(l.Presets, func(p engine.Preset) bool { return p.Tag() != "" })
+	if review := answer.Words(l.Answer, answer.Review); hasFinding && review != "" {
+		out.WriteLine("  ", review)
 	}
 	l.writeEvents(&out)
 	if len(l.LeavesOut) > 0 {

@@ -31,11 +31,11 @@ func TestSettingsMenuBeginsWithWhatMatters(t *testing.T) {
 			"Bounds (6): oms before after prefill terms permits",
 			"Other settings (8): lease service first skip om1-index om2-index om1-queue om2-queue",
 		},
-		"/s/hdds-16832?p=report": {"scale peers purge decommission", "Faults (2): cut crash", "Other settings (1): ratis"},
+		"/s/hdds-16832?p=report": {"scale peers purge decommission", "Faults (2): cut crash", "Other settings (2): ratis overlap"},
 		"/s/hdds-16832?v=crash.on&p=report": {
 			"scale peers purge decommission",
 			"open Faults (2): cut crash",
-			"Other settings (1): ratis",
+			"Other settings (2): ratis overlap",
 		},
 		"/s/kafka-kip-101?p=report": {"brokers records crashes losses"}, // too few to fold
 	} {

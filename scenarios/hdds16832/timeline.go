@@ -12,7 +12,7 @@ import (
 func (m *model) timeline() engine.Timeline[state] {
 	return engine.Timeline[state]{
 		Names: map[string]string{
-			"start": "Starts", "decommission": "Decommissioned", "elect": "Elected", "step-down": "Steps down", "reload": "Tells Ratis",
+			"start": "Starts", "decommission": "Decommissioned", "elect": "Elected", "step-down": "Steps down", "reload": "Done",
 			"cut": "Partitioned", "heal": "Reconnects", "crash": "Crashes", "restart": "Restarts",
 		},
 		KeyEvent: m.keyEvent, MessageLabel: m.messageLabel,

@@ -51,7 +51,11 @@ func TestLinkOffersReplay(t *testing.T) {
 			playUntil(tb, "15")
 			wantButton(tb, "15", "Play")
 			tb.click("#play")
-			tb.wait(`html:not([data-plays]) :is(#view[data-step="27"], body[data-at="27"])`)
+			end := "27"
+			if eval[bool](tb, `document.querySelector(".time.of-pair") !== null`) {
+				end = "32" // the patched run is longer
+			}
+			tb.wait(`html:not([data-plays]) :is(#view[data-step="` + end + `"], body[data-at="` + end + `"])`)
 		}},
 		{name: "a paused Replay goes on", check: func(tb *tab) {
 			tb.press("k")

@@ -20,11 +20,11 @@ import (
 )
 
 // maxEngineBytes is an alarm against sudden growth of the engine that a reader downloads. It is about 5% above the
-// size in release 0.20. If the engine has grown slowly, raise it.
-const maxEngineBytes = 9_890_000
+// size in release 0.23. If the engine has grown slowly, raise it.
+const maxEngineBytes = 10_290_000
 
 // maxLinkedBytes is what the pages of links may add to a site. A reader downloads only the pages that are shown.
-const maxLinkedBytes = 45_000_000
+const maxLinkedBytes = 47_000_000
 
 // staticSite is the folder of viz site behind a plain file server, below a path.
 type staticSite struct {

@@ -62,7 +62,12 @@ func testPartialUpgrades(t *testing.T, s *engine.Scenario, settings string, runs
 	random := rand.New(rand.NewPCG(3, 4))
 	table := checktable.New(s)
 	candidates := 0
-	for range runs {
+	// Few runs would have ✓ by themselves, and a new preset changes which runs are drawn. So the sweep goes on until it has one.
+	maxRuns := 10 * runs
+	for n := range maxRuns {
+		if n >= runs && candidates > 0 {
+			break
+		}
 		at, ok := randomPartialRun(s, settings, random)
 		if !ok {
 			continue
@@ -82,7 +87,7 @@ func testPartialUpgrades(t *testing.T, s *engine.Scenario, settings string, runs
 		}
 	}
 	if candidates == 0 {
-		t.Errorf("none of %d runs of %s would have ✓ by itself, so the sweep shows nothing", runs, s.ID)
+		t.Errorf("none of %d runs of %s would have ✓ by itself, so the sweep shows nothing", maxRuns, s.ID)
 	}
 }
 

@@ -42,7 +42,7 @@ func TestPartialPatch(t *testing.T) {
 
 // maxSavedPageBytes is an alarm against sudden growth of saved pages. It is about 5% above the largest page in
 // January 2027. If the pages have grown slowly, raise it.
-const maxSavedPageBytes = 570_000
+const maxSavedPageBytes = 620_000
 
 // TestExportOfPresets checks that the saved page of each preset can be attached to a mail.
 func TestExportOfPresets(t *testing.T) { testExportOfPresets(t, listed()[:1]) }

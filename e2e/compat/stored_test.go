@@ -132,6 +132,8 @@ var rereadUploads = map[string]string{
 	"4e06a14ea855e324579d": nodesStayApart,
 	"ecc057a1ea2788209ad7": nodesStayApart,
 	"dc7320c8376889e41c76": nodesStayApart,
+	"97e23f0dddf28b0dc439": nodesStayApart,
+	"853872645dc6a6ec22ee": nodesStayApart,
 }
 
 // nodesStayApart is a correction after which no cell of a file has its old key.

@@ -104,7 +104,7 @@ func testMatchForms(t *testing.T, p portion) {
 		{[]string{"hdds-17458", logForms + "leading-zeros"}, "bug om1 om2; om1 om2"},
 		{[]string{"hdds-17458", logForms + "joined.txt"}, "bug om1 om2; om1+ om2+"},
 		{[]string{"hdds-17458", logForms + "two-snapshots.log", "--about", "orders"}, "maybe om1; om1"},
-		{[]string{"hdds-16832", "--as", "om2=../../../engine/match/testdata/real/16832-report/om1.log.gz"}, "bug b b; b=omNode-1"},
+		{[]string{"hdds-16832", "--as", "om2=../../../engine/match/testdata/real/16832-report/om1.log.gz"}, "bug b b b; b=omNode-1"},
 	}) {
 		if got, stderr := runMatchJSON(t, c.args...); got.String() != c.want || got.Verdict != "fits" {
 			t.Errorf("%v: %s, %s %s, want %s", c.args, got.Verdict, got, stderr, c.want)

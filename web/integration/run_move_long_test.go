@@ -43,7 +43,7 @@ func TestMomentsEndAsTheirPages(t *testing.T) {
 				tone := stretch.attr("data-tone")
 				for _, link := range slices.Compact(stretch.find("[data-moment]").attrs("href")) {
 					tones[tone]++
-					page := read(t, attributeOf(read(t, link), "keep-move", "href"))
+					page := readSettled(t, attributeOf(read(t, link), "keep-move", "href"))
 					if got := toneOfRun(page); got != tone {
 						t.Errorf("%s: the strip has the tone %q, and the page %q; want the same", link, tone, got)
 					}

@@ -4,7 +4,7 @@ package scenarios_test
 
 import "testing"
 
-// These take the cases that the quick test of the same name leaves out.
+// These take the cases that the test of the same name without Large leaves out.
 
 func TestLargeEndingsOfRandomRuns(t *testing.T) { testEndingsOfRandomRuns(t, 12) }
 

@@ -1,3 +1,5 @@
+//go:build long
+
 // Package author tests what a new author gets for a first model, and for the usual mistakes in it.
 //
 // The model is of HDDS-16125 (apache/ozone#11004). A quota repair's response points at the cached

@@ -1,8 +1,11 @@
+//go:build long
+
 package compat
 
 import (
 	"html"
 	"net/http"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -110,3 +113,18 @@ func changedChapters(t *testing.T, most int) []difference {
 	}
 	return found
 }
+
+// numberedChapterLink matches a link to a chapter by number, or to a step that leads back to one.
+var numberedChapterLink = regexp.MustCompile(`^/s/([^/?]+)(?:/walk/|\?.*\bt=)(\d+)`)
+
+// chapterRecord is a link into a walkthrough, and what it showed in its release.
+type chapterRecord struct {
+	Link   string `json:"link"`
+	Digest string `json:"digest"` // of the state
+	Open   bool   `json:"open"`   // it has a guess, and the answer was not shown yet
+}
+
+var (
+	runAttribute = regexp.MustCompile(`data-run="([^"]*)"`)
+	changeNotice = regexp.MustCompile(`has changed since this link was made|of an older walkthrough`)
+)

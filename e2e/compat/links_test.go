@@ -6,10 +6,13 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"interleave/engine"
 	"interleave/engine/export/runjson"
+	"interleave/engine/teach/walkthrough"
 	"interleave/web"
 )
 
@@ -35,14 +38,13 @@ type linkRecord struct {
 	Second map[string]string `json:"second"` // cells of the second run
 }
 
-// TestRecentLinksOpen checks the page of every fourth link of the last release. TestLinks, which is long,
+// TestRecentLinksOpen checks the page of every sixteenth link of the last release. TestLinks, which is long,
 // has all links of all releases, and compares the states too.
 func TestRecentLinksOpen(t *testing.T) {
-	all := releases(t)
-	last := all[len(all)-1]
+	last := lastRelease(t)
 	site := newSite(t, openStore(t, copyData(t, last.dir)))
 	for i, l := range readRecords[linkRecord](t, last.dir, "links.jsonl") {
-		if i%4 == 0 {
+		if i%16 == 0 {
 			l.checkPage(t, site)
 		}
 	}
@@ -151,4 +153,23 @@ func fetchRun(t *testing.T, site *web.Site, link string) (r struct {
 		t.Errorf("%s as JSON answers %d: %.200s, %v; want 200 and valid JSON", link, status, text, err)
 	}
 	return r
+}
+
+var chapterAttribute = regexp.MustCompile(`data-chapter="([^"]*)"`)
+
+// chapterForName returns the chapter that declares itself the successor of one that a link has shown,
+// or else the same name.
+func chapterForName(t *testing.T, link, name string) string {
+	t.Helper()
+	id, _, _ := strings.Cut(strings.TrimPrefix(link, "/s/"), "/")
+	if s := engine.Find(testScenarios(), id); s != nil {
+		contents, err := walkthrough.Open(s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if i := slices.IndexFunc(contents.Abouts, func(a walkthrough.About) bool { return slices.Contains(a.WasNamed, name) }); i >= 0 {
+			return contents.Abouts[i].Name
+		}
+	}
+	return name
 }

@@ -27,31 +27,31 @@ type storeRecord struct {
 	Refused bool     `json:"refused"` // as a new upload by later releases
 }
 
-// TestStore checks that a release's data folder is undamaged, and that all its records work.
-func TestStore(t *testing.T) {
-	eachRelease(t, func(t *testing.T, dir string) {
-		data := copyData(t, dir)
-		got, err := store.Check(data) // before Open sets damaged records aside
-		must(t, err)
-		db := openStore(t, data)
-		site := newSite(t, db)
-		var want store.Report
-		for _, s := range readRecords[storeRecord](t, dir, "stored.jsonl") {
-			switch {
-			case s.Room != "":
-				s.checkClassroom(t, site, db)
-			case s.Upload != "":
-				want.Files++
-				s.checkUpload(t, site, db)
-			default:
-				want.Whole++
-				s.checkShortLink(t, site, db)
-			}
+func TestStoreOfLastRelease(t *testing.T) { checkStore(t, lastRelease(t).dir) }
+
+// checkStore checks that a release's data folder is undamaged, and that all its records work.
+func checkStore(t *testing.T, dir string) {
+	data := copyData(t, dir)
+	got, err := store.Check(data) // before Open sets damaged records aside
+	must(t, err)
+	db := openStore(t, data)
+	site := newSite(t, db)
+	var want store.Report
+	for _, s := range readRecords[storeRecord](t, dir, "stored.jsonl") {
+		switch {
+		case s.Room != "":
+			s.checkClassroom(t, site, db)
+		case s.Upload != "":
+			want.Files++
+			s.checkUpload(t, site, db)
+		default:
+			want.Whole++
+			s.checkShortLink(t, site, db)
 		}
-		if got != want {
-			t.Errorf("the store has %+v, want %+v", got, want)
-		}
-	})
+	}
+	if got != want {
+		t.Errorf("the store has %+v, want %+v", got, want)
+	}
 }
 
 func (s storeRecord) checkClassroom(t *testing.T, site *web.Site, db *store.Store) {

@@ -155,3 +155,23 @@ func parsePage(page string) *html.Node {
 	recent.next = (recent.next + 1) % len(recent.roots)
 	return root
 }
+
+// text is a page without its tags, white space folded.
+func text(page string) string {
+	var out strings.Builder
+	for tag := true; tag; {
+		var before, rest string
+		before, rest, _ = strings.Cut(page, "<")
+		out.WriteString(before)
+		_, page, tag = strings.Cut(rest, ">")
+		if !tag && rest != "" {
+			out.WriteString("<" + rest)
+		}
+	}
+	return strings.Join(strings.Fields(html.UnescapeString(out.String())), " ")
+}
+
+// headlineOf returns the largest text of a step page.
+func headlineOf(page string) string {
+	return find(page, "section.verdict h1").text()
+}

@@ -1,7 +1,9 @@
+//go:build long
+
 package integration
 
-// A portion is the part of a sweep's cases that a test takes. The quick tests take the first case, and
-// page_sweeps_long_test.go the others.
+// A portion is the part of a sweep's cases that a test takes. One test takes the first case, and its
+// counterpart in page_sweeps_long_test.go the others.
 type portion int
 
 const (

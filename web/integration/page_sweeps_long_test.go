@@ -8,7 +8,7 @@ import (
 	"interleave/e2e/sweep"
 )
 
-// These take the cases that the quick test of the same name leaves out.
+// These take the cases that the test of the same name without Large leaves out.
 
 func TestLargeOutputsShowOneRun(t *testing.T) { testOutputsShowOneRun(t, otherCases) }
 

@@ -1,3 +1,5 @@
+//go:build long
+
 package integration
 
 import (
@@ -122,11 +124,6 @@ func TestGoalIsMissedOrReached(t *testing.T) {
 // presetsOf returns the presets to which some links lead.
 func presetsOf(links selection) []string {
 	return captures(strings.Join(links.attrs("href"), " "), `[?&]p=([\w-]+)`)
-}
-
-// headlineOf returns the largest text of a step page.
-func headlineOf(page string) string {
-	return find(page, "section.verdict h1").text()
 }
 
 // TestWayBackToTheReport leaves the report's run, also where its rest has no room in the link.

@@ -1,10 +1,9 @@
-package integration
+//go:build long
 
-//lint:file-ignore SA1019 the module that web/internal/live uses, and says why
+package integration
 
 import (
 	"encoding/json"
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -12,6 +11,8 @@ import (
 
 	"nhooyr.io/websocket"
 )
+
+//lint:file-ignore SA1019 the module that web/internal/live uses, and says why
 
 // For any URL, the socket answers with the same bytes as a GET of the fragment.
 func TestSocketIsGET(t *testing.T) {
@@ -62,33 +63,6 @@ func TestSocketIsGET(t *testing.T) {
 			t.Errorf("%s: the socket answers %d bytes, GET %d: they differ", target, len(html), len(page))
 		}
 	}
-}
-
-// fragment is GET as the page's module would do it: redirects followed, and
-// nothing but the fragment taken.
-func fragment(t *testing.T, base, target string) (status int, at, html string) {
-	t.Helper()
-	r, err := http.NewRequest(http.MethodGet, base+target, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	r.Header.Set("X-Fragment", "1")
-	resp, err := http.DefaultClient.Do(r)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer resp.Body.Close()
-	b, err := io.ReadAll(resp.Body)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if resp.Header.Get("X-Fragment") != "" {
-		html = string(b)
-		if resp.Header.Get("Vary") == "" || strings.Contains(html, "<html") {
-			t.Errorf("%s: the fragment has no Vary, or is a document", target)
-		}
-	}
-	return resp.StatusCode, resp.Request.URL.RequestURI(), html
 }
 
 // The socket answers any URL with a valid status, and never with an internal error.

@@ -1,3 +1,5 @@
+//go:build long
+
 package integration
 
 //lint:file-ignore SA1019 the module that web/internal/live uses, and says why

@@ -1,37 +1,16 @@
+//go:build long
+
 package integration
 
 import (
-	"bytes"
 	"html"
-	"mime/multipart"
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 
 	"interleave/engine/export"
 	"interleave/web"
 )
-
-// give sends the form of the import page.
-func give(t *testing.T, h http.Handler, target, scenario, text, file string) *http.Response {
-	t.Helper()
-	var b bytes.Buffer
-	form := multipart.NewWriter(&b)
-	_ = form.WriteField("scenario", scenario) // into memory
-	_ = form.WriteField("text", text)
-	part, err := form.CreateFormFile("file", "run.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, _ = part.Write([]byte(file))
-	_ = form.Close()
-	r := httptest.NewRequest(http.MethodPost, target, &b)
-	r.Header.Set("Content-Type", form.FormDataContentType())
-	w := httptest.NewRecorder()
-	h.ServeHTTP(w, r)
-	return w.Result()
-}
 
 // An imported file or text redirects to the start of its run. If it is invalid, the page says why,
 // keeps the text in the form, and shows no run.

@@ -1,13 +1,13 @@
+//go:build long
+
 package integration
 
 import (
 	"errors"
 	"fmt"
-	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -16,43 +16,6 @@ import (
 	"interleave/store"
 	"interleave/web"
 )
-
-// keeping starts a server with one report and a store. file has what is stored.
-func keeping(t testing.TB, base string) (h *web.Site, kept *store.Store, file string) {
-	t.Helper()
-	dir := t.TempDir()
-	kept, err := store.Open(dir, slog.New(slog.DiscardHandler))
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if err := kept.Close(); err != nil {
-			t.Error(err)
-		}
-	})
-	return start(t, web.Config{Scenarios: listed()[:1], Store: kept, Base: baseURL(t, base)}), kept, filepath.Join(dir, "interleave.db")
-}
-
-// made sends a form that must be taken, and gives where the short link is.
-func made(t *testing.T, h http.Handler, form url.Values) string {
-	t.Helper()
-	r := post(h, "/l", form, "Sec-Fetch-Site", "same-origin")
-	short, ok := strings.CutSuffix(r.Header.Get("Location"), "/made")
-	if r.StatusCode != http.StatusSeeOther || !ok {
-		t.Fatalf("the form answers %d, %q; want 303 to …/made: %s", r.StatusCode, r.Header.Get("Location"), text(body(t, r)))
-	}
-	return short
-}
-
-// shared is the link that a page has to share.
-func shared(t *testing.T, h http.Handler, target string) string {
-	t.Helper()
-	link := find(body(t, get(h, target)), "[readonly][value]").attr("value")
-	if !strings.Contains(link, "/s/") {
-		t.Fatalf("%s has no link to share", target)
-	}
-	return link
-}
 
 // A chapter's Share menu links to the chapter, and so does a short link made from it.
 func TestShortChapter(t *testing.T) {
@@ -70,59 +33,6 @@ func TestShortChapter(t *testing.T) {
 	wantText(t, "the page of the short link", page, `href="`+chapter+`"`)
 	if r := get(h, made(t, h, url.Values{"link": {link}})); r.Header.Get("Location") != chapter {
 		t.Errorf("the short link leads to %s, want %s", r.Header.Get("Location"), chapter)
-	}
-}
-
-func TestShortLink(t *testing.T) {
-	h, _, _ := keeping(t, "")
-	link := shared(t, h, "/s/hdds-17458?k=15&p=report")
-	long := strings.TrimPrefix(link, "http://example.com")
-	form := url.Values{"link": {link}}
-	bare := made(t, h, form)
-	if r := get(h, bare); r.StatusCode != http.StatusFound || r.Header.Get("Location") != long {
-		t.Errorf("%s is answered with %d, %q; want %s", bare, r.StatusCode, r.Header.Get("Location"), long)
-	}
-	const stale = "made for another state"
-	if control := "/s/hdds-17458?m=3&d=0000&e=a1"; !strings.Contains(body(t, get(h, control)), stale) {
-		t.Errorf("%s does not say %q, so its absence shows nothing", control, stale)
-	}
-	state := text(body(t, get(h, long)))
-	wantText(t, long, state, "The replicas have diverged: om1 deleted the bucket, om2 refused")
-	wantNoText(t, long, state, stale)
-	if again := made(t, h, url.Values{"link": {"/s/hdds-17458?p=report&k=15"}, "title": {" "}}); again != bare {
-		t.Errorf("the same state got %s and %s, want one short link", bare, again)
-	}
-	form["title"] = []string{`<img src=x onerror=alert(1)> "'>`}
-	form["note"] = []string{"</script>\r\njavascript:alert(1)"}
-	told := made(t, h, form)
-	headings := map[string]string{
-		told:           "<h1>&lt;img src=x onerror=alert(1)&gt; &#34;&#39;&gt;</h1>",
-		told + "/made": "<h1>Short link</h1>",
-		bare + "/made": "<h1>Short link</h1>",
-	}
-	for target, heading := range headings {
-		w := httptest.NewRecorder()
-		h.ServeHTTP(w, httptest.NewRequest(http.MethodGet, target, nil))
-		page := w.Body.String()
-		if strings.Contains(page, "<img") || strings.Count(page, "</script>") != 2 || w.Code != http.StatusOK {
-			t.Errorf("%s answers %d and has the words as more than text", target, w.Code)
-		}
-		short := strings.TrimSuffix(target, "/made")
-		wants := []string{
-			heading,
-			`value="http://example.com` + short + `"`,
-			`value="http://example.com` + strings.ReplaceAll(long, "&", "&amp;") + `"`,
-			`href="` + strings.ReplaceAll(long, "&", "&amp;") + `"`,
-			"It leads to step 15 of 27 of HDDS-17458",
-		}
-		for _, want := range wants {
-			if !strings.Contains(page, want) {
-				t.Errorf("%s does not have %s", target, want)
-			}
-		}
-		if strings.HasPrefix(target, told) && !strings.Contains(page, "&lt;/script&gt;\njavascript:alert(1)") {
-			t.Errorf("%s does not have the note", target)
-		}
 	}
 }
 
@@ -298,15 +208,6 @@ func TestShortLinkAtOnce(t *testing.T) {
 	if r, err := store.Check(filepath.Dir(file)); err != nil || r != (store.Report{Whole: 1}) {
 		t.Errorf("store.Check() = %+v, %v; want one whole record and nothing else", r, err)
 	}
-}
-
-func size(t *testing.T, file string) int64 {
-	t.Helper()
-	info, err := os.Stat(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return info.Size()
 }
 
 // Behind a proxy, the form works under the base path, and the short link has the public host.

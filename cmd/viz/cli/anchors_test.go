@@ -1,8 +1,8 @@
+//go:build long
+
 package cli
 
 import (
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -10,20 +10,6 @@ import (
 	"interleave/engine/report/anchor"
 	"interleave/scenarios"
 )
-
-// writeFiles writes files into a folder.
-func writeFiles(t *testing.T, dir string, files map[string]string) {
-	t.Helper()
-	for name, text := range files {
-		path := filepath.Join(dir, filepath.FromSlash(name))
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-}
 
 // anchorOutput is what `viz anchors --json` prints of a use.
 type anchorOutput struct {

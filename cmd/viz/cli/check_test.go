@@ -1,3 +1,5 @@
+//go:build long
+
 package cli
 
 import (
@@ -13,39 +15,8 @@ import (
 	"interleave/scenarios"
 )
 
-// checkOutput is what `viz check --json` prints of a setup.
-type checkOutput struct {
-	Scenario                   string
-	Setup                      map[string]string
-	Name                       *string
-	States, Transitions, Depth int
-	Ended                      string
-	Bound                      *string
-	Properties                 []struct {
-		Name, Kind, Verdict, Reason string
-		Sign, Label                 string
-		Schedule                    []string
-		Loop                        *int
-		Link                        *string
-		Promised                    bool
-	}
-	Ask, Answer string
-
-	Scope           string
-	EarlierFailures []struct{ Flag, Property, Settings string }
-	Patch           struct{ Tone, Text string }
-	Findings        []struct{ Label, Evidence, Text string }
-}
-
 // checkPasses begins the last line of a check that passes.
 const checkPasses = "no required property is violated"
-
-func runCheckJSON(t *testing.T, code int, args ...string) checkOutput {
-	t.Helper()
-	var c checkOutput
-	decodeJSONLine(t, mustRun(t, code, append([]string{"check", "--json"}, args...)...), &c)
-	return c
-}
 
 // verdicts formats each property with its verdict and schedule length: "agreement broken 15, …".
 func (c checkOutput) verdicts() string {

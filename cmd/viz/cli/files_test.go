@@ -1,3 +1,5 @@
+//go:build long
+
 package cli
 
 import (
@@ -9,16 +11,12 @@ import (
 	"io"
 	"net/http"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
-	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine/export"
 	"interleave/engine/recorded"
 )
-
-const formsDir = tracesDir + "forms/"
 
 // runOnForms runs a command line in which @name stands for a file of formsDir.
 func runOnForms(line string) commandResult {
@@ -165,31 +163,6 @@ func TestOpenLinksToAFurtherTrace(t *testing.T) {
 	}
 	if !strings.Contains(r.stderr, "warning: The file has 5 traces") {
 		t.Errorf("open says %q, want a warning that the file has 5 traces", r.stderr)
-	}
-}
-
-func TestModulesComeOnlyFromTheSameFolder(t *testing.T) {
-	trace, err := os.ReadFile(formsDir + "module-path.json")
-	root := t.TempDir()
-	write := func(name, text string) string {
-		path := filepath.Join(root, name)
-		err = errors.Join(err, os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600))
-		return path
-	}
-	naming := func(module string) string { return strings.Replace(string(trace), "../other/Private", module, 1) }
-	private := write("other/Private.tla", "---- MODULE Private ----\nStep == TRUE\n====\n")
-	write("runs/Near.tla", "---- MODULE Near ----\nStep == TRUE\n====\n")
-	want := map[string]int{write("runs/path.json", string(trace)): 1, write("runs/near.json", naming("Near")): 2}
-	if os.Symlink(private, filepath.Join(root, "runs/Private.tla")) == nil { // Windows needs a privilege
-		want[write("runs/link.json", naming("Private"))] = 1
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	for path, files := range want {
-		if got, err := runarg.ReadFilesAsScenario(t.Context(), []string{path}, recorded.Fields{}); err != nil || len(got.Files) != files {
-			t.Errorf("%s: %d files, want %d: %v", path, len(got.Files), files, err)
-		}
 	}
 }
 

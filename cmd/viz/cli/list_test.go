@@ -1,9 +1,9 @@
+//go:build long
+
 package cli
 
 import (
-	"encoding/json"
 	"fmt"
-	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,19 +12,6 @@ import (
 	"interleave/engine"
 	"interleave/scenarios"
 )
-
-// decodeJSONLine reads one line of JSON into a value that must have all its keys.
-func decodeJSONLine(t *testing.T, text string, value any) {
-	t.Helper()
-	d := json.NewDecoder(strings.NewReader(text))
-	d.DisallowUnknownFields()
-	if err := d.Decode(value); err != nil {
-		t.Fatalf("decoding the JSON output: %v in\n%s", err, text)
-	}
-	if _, err := d.Token(); err != io.EOF || !isLine(text) {
-		t.Fatalf("not one object on one line:\n%s", text)
-	}
-}
 
 // listOutput has the documented keys of `viz list --json`.
 type listOutput struct {

@@ -1,153 +1,17 @@
+//go:build long
+
 package cli
 
 import (
-	"bytes"
-	"context"
-	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
-	"regexp"
 	"runtime"
 	"strings"
-	"sync"
 	"testing"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/viz/cli/internal/app"
-	"interleave/engine"
-	"interleave/engine/enginetest"
-	"interleave/engine/export"
-	"interleave/scenarios"
 )
-
-// testTimeout is how long a test waits for what must happen at once.
-const testTimeout = 2 * time.Minute
-
-// The exit codes are released, so the tests have their own copy.
-const (
-	exitOK       = 0
-	exitViolated = 1
-	exitUsage    = 2
-	exitUnknown  = 3
-	exitPanic    = 4
-)
-
-// commandResult is what one command line did.
-type commandResult struct {
-	code           int
-	stdout, stderr string
-}
-
-// runViz runs a command line with an empty stdin.
-func runViz(args ...string) commandResult { return runVizWithStdin("", args...) }
-
-// testScenarios builds the scenarios once. Under the race detector each build takes a fifth of a
-// second.
-var testScenarios = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.Verified()) })
-
-func runVizWithStdin(stdin string, args ...string) commandResult {
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout) // ends a server
-	defer cancel()
-	var stdout, stderr bytes.Buffer
-	code := Main(ctx, testScenarios, args, strings.NewReader(stdin), &stdout, &stderr)
-	return commandResult{code, stdout.String(), stderr.String()}
-}
-
-// mustRun returns the output of a command line. It fails the test on another exit code or any
-// output to stderr.
-func mustRun(t *testing.T, code int, args ...string) string {
-	t.Helper()
-	r := runViz(args...)
-	if r.code != code || r.stderr != "" {
-		t.Fatalf("viz %q ended with %d, not %d, and said %q", args, r.code, code, r.stderr)
-	}
-	return r.stdout
-}
-
-// columnGap matches the padding between columns.
-var columnGap = regexp.MustCompile(`(\S) {2,}`)
-
-// wantLines fails unless every line is one of the text's lines, up to the width
-// of columns.
-func wantLines(t *testing.T, text string, lines ...string) {
-	t.Helper()
-	narrow := "\n" + columnGap.ReplaceAllString(text, "$1  ")
-	for _, line := range lines {
-		if !strings.Contains(narrow, "\n"+columnGap.ReplaceAllString(line, "$1  ")+"\n") {
-			t.Errorf("the line %q is missing in\n%s", line, text)
-		}
-	}
-}
-
-// wantParts fails for each of the parts that the text lacks. what names the text.
-func wantParts(t *testing.T, what, text string, parts ...string) {
-	t.Helper()
-	for _, part := range parts {
-		if !strings.Contains(text, part) {
-			t.Errorf("%s: want %q in\n%s", what, part, text)
-		}
-	}
-}
-
-// wantExit fails unless the command, which what names, has exited with the code.
-func wantExit(t *testing.T, what string, r commandResult, code int) {
-	t.Helper()
-	if r.code != code {
-		t.Errorf("%s: exit code %d, want %d; stderr is %q", what, r.code, code, r.stderr)
-	}
-}
-
-// wantRefusal fails unless the command has exited with exitUsage, left stdout empty and written
-// one line with all the parts to stderr.
-func wantRefusal(t *testing.T, what string, r commandResult, parts ...string) {
-	t.Helper()
-	wantExit(t, what, r, exitUsage)
-	if r.stdout != "" {
-		t.Errorf("%s: stdout is %q, want nothing", what, r.stdout)
-	}
-	if !isLine(r.stderr) {
-		t.Errorf("%s: stderr is %q, want one line", what, r.stderr)
-	}
-	wantParts(t, what+": stderr", r.stderr, parts...)
-}
-
-// isLine reports whether a text is one line.
-func isLine(text string) bool {
-	return strings.HasSuffix(text, "\n") && strings.Count(text, "\n") == 1
-}
-
-// wantUsageErrors checks that each command line, with and without --json, exits with exitUsage and
-// one line that contains its message.
-func wantUsageErrors(t *testing.T, want map[string]string) {
-	t.Helper()
-	for args, words := range want {
-		for _, more := range []string{"", " --json"} {
-			if more != "" && strings.HasSuffix(args, "-p") {
-				continue // --json would be the preset
-			}
-			r := runViz(splitArguments(args + more)...)
-			what := fmt.Sprintf("viz %.80s%s", args, more)
-			wantRefusal(t, what, r, words)
-			if !strings.HasPrefix(r.stderr, "viz: ") {
-				t.Errorf("%s: stderr is %q, want the prefix %q", what, r.stderr, "viz: ")
-			}
-		}
-	}
-}
-
-// splitArguments splits a command line at spaces, except those in the name of the temporary folder.
-func splitArguments(line string) []string {
-	const placeholder = "<temp>"
-	temp := filepath.Clean(os.TempDir())
-	args := strings.Fields(strings.ReplaceAll(line, temp, placeholder))
-	for i, arg := range args {
-		args[i] = strings.ReplaceAll(arg, placeholder, temp)
-	}
-	return args
-}
 
 func TestErrors(t *testing.T) {
 	wantUsageErrors(t, map[string]string{
@@ -209,23 +73,6 @@ func TestStepErrors(t *testing.T) {
 	})
 }
 
-func TestFileErrors(t *testing.T) {
-	folder := t.TempDir()
-	file := filepath.Join(folder, "events")
-	large := filepath.Join(folder, "large")
-	for name, text := range map[string]string{file: "a1 # fine\nnonsense", large: strings.Repeat("#", export.MaxRead+1)} {
-		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	wantUsageErrors(t, map[string]string{
-		"step hdds-17458 -f " + filepath.Join(folder, "none"): "there is no file " + filepath.Join(folder, "none") + ": give the path of one",
-		"step hdds-17458 -f " + folder:                        folder + " is a folder: give the path of a file",
-		"step hdds-17458 -f " + large:                         "more than 8 MiB",
-		"step hdds-17458 -f " + file:                          `in the file of -f, line 2, event 2: hdds-17458 has no event "nonsense"`,
-	})
-}
-
 func TestLongestSchedule(t *testing.T) {
 	mustRun(t, exitOK, "step", "hdds-17458", "--set", "pause=on", strings.Repeat("p1.u1.", 1000))
 }
@@ -272,26 +119,6 @@ func TestFlagsAnywhere(t *testing.T) {
 	}
 }
 
-// closedWriter fails like a pipe without a reader.
-type closedWriter struct{}
-
-func (closedWriter) Write([]byte) (int, error) { return 0, errors.New("nobody reads") }
-
-func TestClosedOutput(t *testing.T) {
-	for _, args := range [][]string{
-		{"list"},
-		{"step", "hdds-17458", "-p", "report"},
-		{"version"},
-		{"serve", "--addr", "127.0.0.1:0", "--data", t.TempDir()},
-	} {
-		var stderr bytes.Buffer
-		code := Main(context.Background(), testScenarios, args, strings.NewReader(""), closedWriter{}, &stderr)
-		if want := "viz: cannot write the output: nobody reads\n"; code != exitUsage || stderr.String() != want {
-			t.Errorf("viz %q ended with %d and said %q, not %q", args, code, stderr.String(), want)
-		}
-	}
-}
-
 func TestVersion(t *testing.T) {
 	if out := mustRun(t, exitOK, "version"); !strings.HasPrefix(out, "viz ") || !strings.HasSuffix(out, ", "+runtime.Version()+"\n") {
 		t.Errorf("version prints %q, want viz at the start and %s at the end", out, runtime.Version())
@@ -323,20 +150,3 @@ func TestVersion(t *testing.T) {
 		}
 	}
 }
-
-// TestWriteErrorIsReported checks that commands fail if their output cannot be written.
-func TestWriteErrorIsReported(t *testing.T) {
-	for _, line := range []string{"--help", "help", "step --help", "completion bash", "completion", "version", "list", "step hdds-17458"} {
-		var stderr strings.Builder
-		code := Main(t.Context(), testScenarios, strings.Fields(line), strings.NewReader(""), fullDiskWriter{}, &stderr)
-		if code != exitUsage || !isLine(stderr.String()) || !strings.Contains(stderr.String(), "no space left") {
-			t.Errorf("on a full disk viz %s ends with %d and says %q, want %d and one line with \"no space left\"",
-				line, code, &stderr, exitUsage)
-		}
-	}
-}
-
-// fullDiskWriter fails like a full disk.
-type fullDiskWriter struct{}
-
-func (fullDiskWriter) Write([]byte) (int, error) { return 0, errors.New("no space left on device") }

@@ -1,57 +1,13 @@
+//go:build long
+
 package cli
 
 import (
 	"encoding/json"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 )
-
-// These are the logs of an OM that refuses to delete a bucket, and of one that has only made
-// the snapshot.
-const (
-	deleteFailedLog = snapshotCreatedLog +
-		"2026-03-01 12:00:02,000 [main] INFO org.apache.hadoop.ozone.om.OzoneManager: something else\n" +
-		"2026-03-01 12:00:03,000 [main] ERROR org.apache.hadoop.ozone.om.request.bucket.OMBucketDeleteRequest: " +
-		"Delete bucket failed for bucket:orders in volume:sales\n"
-	snapshotCreatedLog = "2026-03-01 12:00:01,000 [main] INFO org.apache.hadoop.ozone.om.request.snapshot.OMSnapshotCreateRequest: " +
-		"Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'\n"
-	// Any Raft server can have written this line.
-	electionLog = "2026-03-01 12:00:01,000 INFO a.RaftServer$Division: x: change Leader from null to om2 at term 2 for appendEntries\n"
-)
-
-// writeLogFile writes a log into a folder of the test.
-func writeLogFile(t *testing.T, name, text string) string {
-	t.Helper()
-	file := filepath.Join(t.TempDir(), name)
-	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	return file
-}
-
-func TestMatch(t *testing.T) {
-	om1 := writeLogFile(t, "om1.log", snapshotCreatedLog)
-	om2 := writeLogFile(t, "ozone-om-om2.log.1", deleteFailedLog)
-	r := runViz("match", "hdds-17458", "--setup", "shipped", om1, om2)
-	if r.code != exitOK || r.stderr != "" {
-		t.Fatalf("match: exit code %d and stderr %q, want 0 and nothing:\n%s", r.code, r.stderr, r.stdout)
-	}
-	for _, want := range []string{
-		"om2: 2 known lines, 1 other left out",
-		"om2:3 Delete bucket failed for bucket:orders in volume:sales",
-		"missing in the log of om2: Successfully executed snapshotPurgeRequest",
-		"/s/hdds-17458?m=3.",
-		"bucket    b   orders",
-		"What can happen after a run that fits\n✕ “The replicas agree” ",
-	} {
-		if !strings.Contains(r.stdout, want) {
-			t.Errorf("it does not say %q:\n%s", want, r.stdout)
-		}
-	}
-}
 
 // TestMatchAnswers checks that the first line, JSON and the exit code agree, and that nothing reassures.
 func TestMatchAnswers(t *testing.T) { testMatchAnswers(t, firstCase) }

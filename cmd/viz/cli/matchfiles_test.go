@@ -1,7 +1,8 @@
+//go:build long
+
 package cli
 
 import (
-	"encoding/json"
 	"maps"
 	"os"
 	"path/filepath"
@@ -14,59 +15,6 @@ import (
 )
 
 const logForms = "../../../engine/match/testdata/forms/"
-
-// matched is a part of the JSON of viz match.
-type matched struct {
-	Answer, Verdict string
-	Evidence        []struct{ Component string }
-	Nodes           []match.Node
-	LeftOut         []match.LeftOut
-	Values          []match.Value
-	Unlogged        []string
-}
-
-// String lists the answer, the nodes of its lines, and each node with its name and the number of its files.
-func (m matched) String() string {
-	text := m.Answer
-	for _, e := range m.Evidence {
-		text += " " + e.Component
-	}
-	text += ";"
-	for _, n := range m.Nodes {
-		text += " " + strings.TrimSuffix(n.Component+"="+n.Name[:min(len(n.Name), 8)], "=") + strings.Repeat("+", len(n.Files)-1)
-	}
-	for _, l := range m.LeftOut {
-		text += " -" + filepath.Base(l.File)
-	}
-	return text
-}
-
-func runMatchJSON(t *testing.T, args ...string) (m matched, stderr string) {
-	t.Helper()
-	r := runViz(append([]string{"match", "--json"}, args...)...)
-	if r.code == exitOK {
-		if err := json.Unmarshal([]byte(r.stdout), &m); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return m, r.stderr
-}
-
-// writeFolder writes files into a new folder.
-func writeFolder(t *testing.T, files map[string]string) string {
-	t.Helper()
-	dir := t.TempDir()
-	for name, text := range files {
-		path := filepath.Join(dir, name)
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return dir
-}
 
 func readForm(t *testing.T, name string) string {
 	t.Helper()

@@ -1,3 +1,5 @@
+//go:build long
+
 package cli
 
 import (
@@ -12,8 +14,6 @@ import (
 	"interleave/engine/recorded"
 	"interleave/engine/teach/notes"
 )
-
-const tracesDir = "../../../engine/recorded/testdata/"
 
 // TestOpenUploadsToRunningServer checks that a running server takes the file, and the command
 // ends.
@@ -90,30 +90,6 @@ func TestOpenOnAnotherPortNamesNoPublicLink(t *testing.T) {
 	<-s.done
 	if got := s.stderr.String(); strings.Contains(got, "https://example.org/lab/s/") {
 		t.Errorf("with the port of --addr taken, standard error is %q, want no public link", got)
-	}
-}
-
-// TestTraceInTerminal checks that step and export take a trace in place of a scenario.
-func TestTraceInTerminal(t *testing.T) {
-	for _, c := range []struct {
-		args string
-		code int
-		says string
-	}{
-		{"step " + tracesDir + "commit-shipped.out", 1, "Invariant Agreement is violated in step 7"},
-		{"step " + tracesDir + "token.out", 1, "Steps 5 to 10 repeat"},
-		{"step " + tracesDir + "counter-fine.out", 2, "TLC found no error in this run"},
-		{"open --addr 127.0.0.1:0 " + tracesDir + "nothing.out", 2, "there is no file " + tracesDir + "nothing.out"},
-		{"open --addr 127.0.0.1:0", 2, "viz open --help shows how to get one"},
-		{"check " + tracesDir + "commit-shipped.dot", 0, "38 states and 52 events between them."},
-		{"check " + tracesDir + "commit-shipped.dot", 0, "No successor in this file: 8 states. The nearest is after 1 step:\n  1  s1  Stop\n"},
-		{"step " + tracesDir + "token.dot", 0, `Start with holder = "b"`},
-		{"export --format html " + tracesDir + "commit-shipped.out", 0, "TimeOut(n2)"},
-	} {
-		r := runViz(strings.Fields(c.args)...)
-		if r.code != c.code || !strings.Contains(r.stdout+r.stderr, c.says) {
-			t.Errorf("%s: %d, want %d and %q\n%.600s%s", c.args, r.code, c.code, c.says, r.stdout, r.stderr)
-		}
 	}
 }
 

@@ -1,3 +1,5 @@
+//go:build long
+
 package cli
 
 import (
@@ -11,12 +13,6 @@ import (
 	"testing"
 
 	"interleave/web"
-)
-
-const (
-	pausedRun  = "/s/hdds-17458?p=limit-paused"
-	crashedRun = "/s/hdds-17458?v=om1.wait.om2.wait.crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2.cx2"
-	stalledRun = "/s/hdds-16832?v=a.add-always.b.add-always.c.add-always.cut.on&e=st1.bs2"
 )
 
 // The lines around the boxes must not contradict them.

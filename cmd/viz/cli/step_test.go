@@ -1,9 +1,9 @@
+//go:build long
+
 package cli
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,48 +11,6 @@ import (
 
 	"interleave/scenarios"
 )
-
-// stepOutput has the documented keys of `viz step --json`.
-type stepOutput struct {
-	Status   string
-	Verdict  struct{ Kind, Sign, Label string }
-	Outcome  struct{ Now, End string }
-	Outlook  map[string]any
-	Scenario string
-	Setup    map[string]string
-	Name     *string
-	Steps    []struct {
-		N                  int
-		Event, Code, Label string
-		Happened           bool
-		Reason             string
-		Changes            []struct{ Key, Before, After string }
-		Messages           []struct{ From, To, Text string }
-		Traffic            []map[string]any
-		Log                []struct{ Component, Level, Class, Text string }
-		Properties         []propertyResult
-	}
-	View         struct{ Cells []struct{ Key, Value string } }
-	InFlight     []map[string]any
-	Enabled      []struct{ Event, Code, Label string }
-	Blocked      []struct{ Event, Code, Label, Reason string }
-	Link, Digest string
-	Ahead        []string
-}
-
-type propertyResult struct{ Name, Verdict, Reason string }
-
-// runStepJSON runs `viz step --json` with the arguments. It must end with the code.
-func runStepJSON(t *testing.T, code int, args ...string) stepOutput {
-	t.Helper()
-	out := mustRun(t, code, append([]string{"step", "--json"}, args...)...)
-	if strings.Contains(strings.ReplaceAll(out, `"name":null`, ""), ":null") {
-		t.Errorf("step --json: want no null except for the name in\n%s", out)
-	}
-	var s stepOutput
-	decodeJSONLine(t, out, &s)
-	return s
-}
 
 // wantCells fails unless the view has the cells, written key=value.
 func wantCells(t *testing.T, s stepOutput, cells ...string) {
@@ -235,38 +193,6 @@ func TestStartOfScenario(t *testing.T) {
 	}
 	if want := stampLink("/s/hdds-17458", s.Digest); s.Link != want {
 		t.Errorf("the link is %s, not %s", s.Link, want)
-	}
-}
-
-// TestEventSpellings checks codes, long names and separators, in arguments and in files. Events of
-// a file come first.
-func TestEventSpellings(t *testing.T) {
-	want := mustRun(t, exitOK, "step", "--json", "hdds-17458", "a1.s1.f1")
-	file := filepath.Join(t.TempDir(), "events.txt")
-	for name, text := range map[string]string{
-		"spaces":       "a1 s1  f1\n",
-		"long names":   "apply:om1\nswap:om1\nflush:om1",
-		"CRLF":         "# the report\r\napply:om1 # CreateSnapshot\r\ns1,\r\n\r\nf1\r\n",
-		"byte order":   "\ufeffa1, s1, f1",
-		"comment last": "a1.s1.f1#.f1",
-	} {
-		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		if got := mustRun(t, exitOK, "step", "--json", "hdds-17458", "-f", file); got != want {
-			t.Errorf("%s: a file with %q gives\n%s, not\n%s", name, text, got, want)
-		}
-		if got := runVizWithStdin(text, "step", "--json", "-f", "-", "hdds-17458"); got.stdout != want || got.code != exitOK || got.stderr != "" {
-			t.Errorf("%s: stdin with %q gives\n%+v, not\n%s", name, text, got, want)
-		}
-	}
-	for _, args := range []string{"a1 s1 f1", "a1,s1.f1", "apply:om1.swap:om1 flush:om1"} {
-		if got := mustRun(t, exitOK, append([]string{"step", "--json", "hdds-17458"}, strings.Fields(args)...)...); got != want {
-			t.Errorf("%s gives\n%s, not\n%s", args, got, want)
-		}
-	}
-	if got := runVizWithStdin("a1 # and\n", "step", "--json", "hdds-17458", "-f", "-", "s1", "f1"); got.stdout != want {
-		t.Errorf("stdin and arguments give\n%s, not\n%s", got.stdout, want)
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// These take the cases that the quick test of the same name leaves out.
+// These take the cases that the test of the same name without Large leaves out.
 
 func TestLargeMatchForms(t *testing.T) { testMatchForms(t, otherCases) }
 

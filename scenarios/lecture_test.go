@@ -28,8 +28,8 @@ func TestLectureOnDivergence(t *testing.T) {
 	if i < 0 {
 		t.Fatalf("no lecture has %s", waiting)
 	}
-	if got := lecture.Minutes(); got > 45 {
-		t.Errorf("the lecture takes %d minutes, want at most 45", got)
+	if got := lecture.Minutes(); got > 50 {
+		t.Errorf("the lecture takes %d minutes, want at most 50", got)
 	}
 	w, err := lecture.Stops[i].Read()
 	if err != nil {

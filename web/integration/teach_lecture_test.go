@@ -63,9 +63,9 @@ func TestSectionsLeadBackToTheLecture(t *testing.T) {
 
 func TestLinksThatLeaveTheLecture(t *testing.T) {
 	for link, want := range map[string]string{
-		"/s/hdds-17458/walk/diverge/fixes": "/s/hdds-17458/walk/fixes",
+		"/s/hdds-17458/walk/diverge/costs": "/s/hdds-17458/walk/costs",
 		"/s/hdds-17458/walk/gone/timing":   "/s/hdds-17458/walk/timing",
-		"/s/hdds-17458?t=diverge.fixes":    "/s/hdds-17458?t=fixes",
+		"/s/hdds-17458?t=diverge.costs":    "/s/hdds-17458?t=costs",
 		"/s/hdds-17579/notes/diverge":      "/s/hdds-17458/notes/diverge",
 	} {
 		if got := get(reading(), link).Header.Get("Location"); got != want {

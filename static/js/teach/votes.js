@@ -72,6 +72,7 @@ export function judge(vote) {
   result.querySelector("b").textContent = right ? "Right. The answer is:" : "No. The answer is:";
   if (!right) result.append(line("You said: ", ...said(mine)), line(...mine.querySelector("small").cloneNode(true).childNodes));
   view().dataset.say = result.textContent.replace(/\s+/g, " ").trim();
+  document.getElementById("say").textContent = view().dataset.say; // the counted vote may arrive after its step
 }
 
 // judgeOrder names the order that has played, and says whether it is the one that a follower took for harmful.

@@ -199,8 +199,8 @@ func (room *classroom) broadcastStep(before string, by *Seat) {
 	room.selectBallots(before)
 	for s := range room.seats {
 		if s != by {
+			room.sendVotes(s, false) // first, so that the page can judge the vote as soon as it shows the answer
 			room.sendStep(s)
-			room.sendVotes(s, false)
 		}
 	}
 	room.scheduleCount()

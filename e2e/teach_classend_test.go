@@ -24,15 +24,15 @@ func endClass(teacher *tab) {
 	teacher.wait("html[data-dismissed]")
 }
 
-// offeredClass opens the list of walkthroughs, and returns the address of the class that it offers, or "".
+// offeredClass opens the list of walkthroughs, and returns the address of the open class that it offers, or "".
 func offeredClass(tb *tab, base string) string {
 	tb.t.Helper()
 	tb.open(base + "/lessons")
 	tb.wait("#lessons")
-	if tb.exists("#own-class[hidden]") {
+	if tb.exists("#own-class[hidden], #open-class[hidden]") {
 		return ""
 	}
-	return base + tb.attr("#own-class a", "href")
+	return base + tb.attr("#open-class", "href")
 }
 
 // Every tab of a teacher's browser offers the newest class that is open, and that this browser still teaches.
@@ -54,6 +54,7 @@ func TestEveryTabOffersTheOpenClass(t *testing.T) {
 	want(t, "the offer with two classes", offeredClass(other, base), second)
 	endClass(teacher)
 	want(t, "the offer after the second class has ended", offeredClass(other, base), first)
+	want(t, "the class to resume", base+other.attr("#ended-class", "href"), second+"#resume-class")
 	teacher.click("#resume-class")
 	teacher.wait("html:not([data-dismissed])")
 	want(t, "the offer after it was resumed", offeredClass(other, base), second)
@@ -61,7 +62,7 @@ func TestEveryTabOffersTheOpenClass(t *testing.T) {
 	want(t, "the offer in the tab that has ended it", offeredClass(teacher, base), first)
 
 	other.open(base + "/lessons")
-	other.click("#own-class a")
+	other.click("#open-class")
 	other.wait("html[data-live][data-presents]")
 	other.click("[popovertarget=invite]")
 	other.click("#invite form > :first-child")
@@ -71,6 +72,27 @@ func TestEveryTabOffersTheOpenClass(t *testing.T) {
 	colleague.wait("html[data-live][data-presents]")
 	want(t, "the offer after a handover", offeredClass(other, base), "")
 	want(t, "the colleague's offer", offeredClass(colleague.newSibling(), base), first)
+}
+
+func TestListResumesAnEndedClass(t *testing.T) {
+	t.Parallel()
+	teacher := newTab(t, scriptOn)
+	classroom := teachFirstWalkthrough(teacher, common(t))
+	student := joinClass(t, classroom)
+	endClass(teacher)
+	student.wait("html[data-dismissed]")
+	teacher.open(common(t) + "/lessons")
+	if teacher.exists("#own-class[hidden]") {
+		t.Fatal("the list does not offer the ended class")
+	}
+	teacher.click("#ended-class")
+	student.wait("html:not([data-dismissed])")
+	teacher.awaitsAddress(classroom)
+
+	endClass(teacher)
+	teacher.reload()
+	teacher.wait("html[data-live]")
+	want(t, "whether the class stays ended after a reload", teacher.exists("html[data-dismissed]"), true)
 }
 
 // Release 0.16 kept a teacher's class only in the session storage of its tab.
@@ -98,7 +120,7 @@ func TestRestoredListOffersTheClass(t *testing.T) {
 	teacher := newWindow(t, scriptOn)
 	classroom := teachFirstWalkthrough(teacher, common(t))
 	teacher.back()
-	teacher.click("#own-class a")
+	teacher.click("#open-class")
 	teacher.awaitsAddress(classroom)
 }
 

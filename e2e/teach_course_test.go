@@ -138,7 +138,7 @@ func TestClassStaysTogether(t *testing.T) {
 	teacher.click("#lessons button[value$=is-back]")
 	classroom := teacher.location()
 	teacher.back()
-	teacher.click("#own-class a")
+	teacher.click("#open-class")
 	teacher.awaitsAddress(classroom)
 	student.open(classroom)
 	phone.size(390, 844)

@@ -3,7 +3,8 @@
 /**
  * @typedef {object} ClassStatus
  * @property {boolean} isOpen false also if the server did not answer
- * @property {boolean} isGone the class is unknown or has expired. One that its teacher has ended can still be resumed.
+ * @property {boolean} isEnded its teacher has ended the class, and can resume it
+ * @property {boolean} isGone the class is unknown or has expired
  * @property {boolean} isTeacher this browser has the teacher's cookie
  */
 
@@ -15,6 +16,7 @@ export async function fetchClassStatus(path) {
   const answer = await fetch(path, { method: "HEAD", cache: "no-store" }).catch(() => null);
   return {
     isOpen: !!answer?.ok && !answer.headers.has("Class-Dismissed"),
+    isEnded: !!answer?.headers.has("Class-Dismissed"),
     isGone: answer?.status === 404 || answer?.status === 410,
     isTeacher: !!answer?.headers.has("Class-Presenter"),
   };

@@ -1,6 +1,7 @@
 // Where this browser has left each walkthrough: the chapter, and its answer or grid. Walkthrough in the top
 // bar and Continue in the list of walkthroughs lead there. A class keeps separate bookmarks in this tab's
 // session storage, and neither reads nor writes the reader's own.
+import { keptAnswer } from "./answers.js";
 import { inRoom, recall, remember, root, view } from "../base/page.js";
 
 /** @param {string} url */
@@ -8,12 +9,6 @@ export const pathOf = (url) => url.split("?")[0];
 
 /** @param {string} url */
 export const queryOf = (url) => new URLSearchParams(url.split("?")[1]);
-
-/**
- * Returns the key under which this tab keeps the answer or the grid of a chapter. Each class has its own.
- * @param {string} url
- */
-export const gridKey = (url) => `viz.experiment.${inRoom ? location.pathname : ""}${pathOf(url)}`;
 
 const bookmarkStore = inRoom ? "sessionStorage" : "localStorage";
 
@@ -35,7 +30,7 @@ function findLecture(walkthrough) {
 }
 
 /**
- * Returns the bookmark of a walkthrough. One stored by release 0.14 or earlier has no grid, and gets this tab's grid.
+ * Returns the bookmark of a walkthrough. One stored by release 0.14 or earlier has no grid, and gets the kept one.
  * @param {string} first the address of its first chapter
  * @returns {{link: string, number: number} | null}
  */
@@ -43,7 +38,7 @@ export function findBookmark(first) {
   const { link, number } = recall(bookmarkKey(first), bookmarkStore) ?? {};
   if (typeof link !== "string") return null;
   if (link.includes("?")) return { link, number };
-  return { link: recall(gridKey(link), "sessionStorage") ?? link, number };
+  return { link: keptAnswer(link) || link, number };
 }
 
 /**

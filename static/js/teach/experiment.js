@@ -1,16 +1,39 @@
 // The address of a chapter has the reader's answer, or the marks and the tried cells of an experiment. A link from
-// another chapter has none of them, so this tab remembers where its reader has left each. Each class has its own memory.
-import { gridKey, pathOf, queryOf } from "./bookmark.js";
+// another chapter has none of them, so this leads to where the reader has left each chapter.
+import { forgetAnswer, keepAnswer, keptAnswer } from "./answers.js";
+import { pathOf, queryOf } from "./bookmark.js";
+import { createElement } from "./elements.js";
 import { navigate, shownPage } from "../navigation/navigation.js";
 import { inRoom, recall, remember, view } from "../base/page.js";
+import { isPlaceholder } from "../navigation/prerendered.js";
 
 const grid = () => document.getElementById("experiment");
 
-/** Remembers how far the reader is in the chapter that the page shows. Call it for each page. */
+/** The address with the answer that the page shows, or "". */
+let shownAnswer = "";
+
+/**
+ * Remembers how far the reader is in the chapter that the page shows. Call it for each page. Outside a class, an answer is
+ * forgotten only if the reader takes it back, and not because Back or another tab shows the open question.
+ */
 export function rememberProgress() {
-  const { resume } = view()?.dataset ?? {};
-  const isUntouched = resume === (startAddress() || pathOf(resume ?? ""));
-  if (resume) remember(gridKey(resume), isUntouched ? null : resume, "sessionStorage");
+  if (isPlaceholder()) return;
+  const { resume = "" } = view()?.dataset ?? {};
+  const before = shownAnswer;
+  const isUntouched = resume === (startAddress() || pathOf(resume));
+  shownAnswer = isUntouched ? "" : resume;
+  if (shownAnswer && shownAnswer !== before) keepAnswer(shownAnswer);
+  if (resume && isUntouched && (inRoom || pathOf(before) === pathOf(resume))) forgetAnswer(resume);
+  offerStartAgain();
+}
+
+/** Has a new tab show the kept answer to the chapter that it has opened. Once a tab has shown the chapter, its address rules. */
+export function restoreAnswer() {
+  const { url } = shownPage();
+  const shownKey = `viz.opened.${pathOf(url)}`;
+  if (inRoom || isPlaceholder() || !view()?.dataset.resume || recall(shownKey, "sessionStorage")) return;
+  remember(shownKey, true, "sessionStorage");
+  if (url === pathOf(url) && keptAnswer(url)) navigate({ url: keptAnswer(url), kind: "page", history: "replace" });
 }
 
 /**
@@ -20,7 +43,7 @@ export function rememberProgress() {
  */
 export function resumedAddress(url) {
   if (pathOf(url) === pathOf(shownPage().url)) return "";
-  return recall(gridKey(url), "sessionStorage") ?? "";
+  return keptAnswer(url);
 }
 
 /**
@@ -29,6 +52,7 @@ export function resumedAddress(url) {
  * @param {string} url the address of the entry
  */
 export function revisitedAddress(url) {
+  shownAnswer = ""; // going back through the history takes no answer back
   const newest = resumedAddress(url) || (view()?.dataset.resume ?? "");
   if (pathOf(newest) !== pathOf(url)) return url;
   const query = queryOf(url);
@@ -59,12 +83,22 @@ export function adoptStoredResults() {
   navigate({ url: `${resume}${separator}seen=${cells}`, kind: "page", history: "replace" });
 }
 
+/** Returns the addresses of all chapters of the walkthrough or the lecture. */
+const chapterLinks = () =>
+  [...document.querySelectorAll("#chapters .chapters a")].map((link) => link.getAttribute("href") ?? "");
+
+/** Adds Start again to the list of chapters, if it would clear something. A lecturer needs it after a rehearsal. */
+function offerStartAgain() {
+  document.getElementById("clear-answers")?.remove();
+  if (inRoom || !chapterLinks().some(keptAnswer)) return;
+  const attributes = { id: "clear-answers", class: "btn", href: chapterLinks()[0] };
+  document.getElementById("chapters")?.append(createElement("a", attributes, "Start again, without my answers"));
+}
+
 // Whoever starts a walkthrough again gets open questions and empty grids.
 addEventListener("click", ({ target }) => {
-  if (!(target instanceof Element && target.matches("#walk-again"))) return;
-  for (const chapter of document.querySelectorAll("#chapters a")) {
-    remember(gridKey(chapter.getAttribute("href") ?? ""), null, "sessionStorage");
-  }
+  if (!(target instanceof Element && target.matches("#walk-again, #clear-answers"))) return;
+  for (const link of chapterLinks()) forgetAnswer(link);
 });
 
 // A mark is a link, but it looks like a checkbox.

@@ -15,6 +15,7 @@ import (
 func (p *Page) buildChallenge() {
 	r := p.Run
 	p.Challenge = challenges.New(r, r.Challenge())
+	p.Challenge.Versions = board.VersionButtons(r)
 	p.position = steprun.NewPosition(r)
 	p.Title = fmt.Sprintf("%s, %s · Interleave", r.Addr().Scenario.Issue, sentences.Uncapitalize(p.Challenge.BarTitle()))
 	p.Headline = headline.New(p.Runs, p.position, p.Challenge.Facts())

@@ -56,6 +56,26 @@ func newVersionControls(r *steprun.Run, component string) versionControls {
 	return c
 }
 
+// A versionButton names the version of a node, and opens the node's menu of versions.
+type versionButton struct {
+	versionControls
+	version string
+}
+
+// VersionButtons returns a button for each node of a challenge whose version the player may change.
+func VersionButtons(r *steprun.Run) templ.Component {
+	if !r.Challenge().Mends() {
+		return templ.NopComponent
+	}
+	var buttons []versionButton
+	for _, sw := range r.Addr().Scenario.Switches {
+		if sw.Version && r.SettingDisabledReason(sw) == "" {
+			buttons = append(buttons, versionButton{newVersionControls(r, sw.Component), r.Setup().Chosen(sw).Title})
+		}
+	}
+	return versionButtonList(buttons)
+}
+
 // nodeMenuSwitches returns the switches in a component's menu: its version, and any other that is
 // not at its default. The rest are only in the settings menu.
 func nodeMenuSwitches(r *steprun.Run, component string) []engine.Switch {

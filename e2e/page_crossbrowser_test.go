@@ -134,6 +134,24 @@ func takeJourney(t *testing.T, r remote, base string) {
 	r.open(base + journeyStart)
 	r.click("#play")
 	r.wait(`#view:not([data-step="2"])`)
+
+	wantScaledSlide(r, base)
+}
+
+// wantScaledSlide presents a run, expects it to fill the window's width or height, and opens a menu on it.
+func wantScaledSlide(r remote, base string) {
+	r.t.Helper()
+	const toggle = `String(document.getElementById("present").click())`
+	r.open(base + journeyStart)
+	r.wait("html[data-scripted]")
+	r.evaluate(toggle)
+	r.await("the slide", `(box => {
+		const isScaled = Math.abs(Math.min(innerWidth - box.width, innerHeight - box.height)) < 1;
+		return isScaled && document.body.offsetWidth === 1280 ? "" : JSON.stringify(box);
+	})(document.body.getBoundingClientRect())`)
+	wantMenuBesideButton(r, "events-om2")
+	r.evaluate(toggle)
+	r.wait("html:not([data-present])")
 }
 
 func switchPatchOn(r remote) {

@@ -6,6 +6,9 @@ import (
 	"testing"
 
 	"interleave/e2e/sweep"
+	"interleave/engine/address"
+	"interleave/engine/teach/walkthrough"
+	"interleave/scenarios"
 )
 
 // These take the cases that the quick test of the same name leaves out. They are the part sweeps of ./check.
@@ -28,13 +31,11 @@ func TestLargeLabelsFitTheirButtons(t *testing.T) { testLabelsFitTheirButtons(t,
 
 func TestLargeNothingJumps(t *testing.T) { testNothingJumps(t, sweep.Rest) }
 
-func TestLargePresentedDiagramsAreLegible(t *testing.T) {
-	testPresentedDiagramsAreLegible(t, sweep.Rest)
-}
-
 func TestLargeRandomInputsAtAnySpeed(t *testing.T) { testRandomInputsAtAnySpeed(t, sweep.Rest) }
 
 func TestLargeRandomStatesFit(t *testing.T) { testRandomStatesFit(t, sweep.Rest) }
+
+func TestLargeRunAndNotesAreSlides(t *testing.T) { testRunAndNotesAreSlides(t, sweep.Rest) }
 
 func TestLargeReadings(t *testing.T) { testReadings(t, sweep.Rest) }
 
@@ -51,6 +52,20 @@ func TestLargeWindowHoldsBothVersions(t *testing.T) { testWindowHoldsBothVersion
 func TestLargeSlotsHoldStill(t *testing.T) { testSlotsHoldStill(t, sweep.Rest) }
 
 func TestLargeSavedComparisonsFit(t *testing.T) { testSavedComparisonsFit(t, sweep.Rest) }
+
+// TestLargeWalkthroughSlides checks every walkthrough as TestLectureSlides checks the lecture.
+func TestLargeWalkthroughSlides(t *testing.T) {
+	t.Parallel()
+	for _, part := range walkthrough.Course(scenarios.All()) {
+		t.Run(part.First.Scenario.ID+"/"+part.First.Name, func(t *testing.T) {
+			var chapters []address.Chapter
+			for _, about := range part.Abouts {
+				chapters = append(chapters, address.Chapter{Scenario: part.First.Scenario, Name: about.Name})
+			}
+			checkChapterSlides(t, chapters)
+		})
+	}
+}
 
 // TestLargeStaticSite builds a site of its own, and then a second time, which takes minutes.
 func TestLargeStaticSite(t *testing.T) {

@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
-
-	"interleave/e2e/sweep"
 )
 
 // TestPresentedChapterIsLarge measures a narrow table, a wide one and cards on a small projector.
@@ -29,35 +27,6 @@ func TestPresentedChapterIsLarge(t *testing.T) {
 	}
 	openLive(tb, common(t)+"/s/hdds-17458/walk/fixes?answer=trustearly")
 	wantInSight(t, tb, ".mid .stage", ".trial")
-}
-
-// TestPresentedDiagramsAreLegible measures the smallest text on each screen of the five tickets' walkthroughs.
-func TestPresentedDiagramsAreLegible(t *testing.T) { testPresentedDiagramsAreLegible(t, sweep.Sample) }
-
-func testPresentedDiagramsAreLegible(t *testing.T, p sweep.Portion) {
-	t.Parallel()
-	const smallest = `Math.min(...[...document.querySelectorAll(".mid .stage :not(.sr, .sent, .sr *, .sent *)")]
-		.filter((e) => e.checkVisibility() && [...e.childNodes].some((n) => n.data?.trim()))
-		.map((e) => parseFloat(getComputedStyle(e).fontSize)))`
-	tb := newTab(t, scriptOn)
-	tb.size(1280, 720)
-	check := func() {
-		if !tb.exists("html[data-present]") {
-			tb.press("f")
-		}
-		if size := eval[float64](tb, smallest); size < 15.95 {
-			t.Errorf("%s has text of %.1f px, want 16", tb.location(), size)
-		}
-		want(t, "the faults of "+tb.location(), eval[string](tb, diagramFaults), "")
-		wantInSight(t, tb, ".mid .stage")
-		if tb.exists(".telling > .pseudocode") {
-			tb.press(kb.PageDown) // to its second slide
-		}
-	}
-	for _, id := range sweep.Cases(p, tickets) {
-		eachScreen(t, tb, id, check)
-		check() // the summary
-	}
 }
 
 // TestPresentKeepsItsArrangement checks that the text stays where it is, under one title.

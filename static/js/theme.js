@@ -20,7 +20,7 @@
   };
   root.dataset.themes = "1"; // there is a switch
   if (!("popover" in HTMLElement.prototype)) import("./older.js");
-  if (!CSS.supports("position-area", "bottom")) import("./anchors.js");
+  if (!CSS.supports("position-area", "bottom")) import("./base/anchors.js");
   addEventListener("pageshow", () => {
     const joined = kept("viz.joined", "sessionStorage");
     const isOutsideClass = joined && !root.dataset.at && !location.pathname.startsWith(joined);

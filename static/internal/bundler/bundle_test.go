@@ -73,3 +73,15 @@ func TestAddFallbacks(t *testing.T) {
 		}
 	}
 }
+
+func TestRedirectWindowUnits(t *testing.T) {
+	for sheet, want := range map[string]string{
+		`a{width:min(9px, 100vw - 2em)}`: `a{width:min(9px, calc(100*var(--vw,1vw)) - 2em)}`,
+		`a{margin:-2.5dvh 4vh}`:          `a{margin:calc(-2.5*var(--vh,1dvh)) calc(4*var(--vh,1vh))}`,
+		`a{height:62cqh}`:                `a{height:62cqh}`,
+	} {
+		if got := redirectWindowUnits(sheet); got != want {
+			t.Errorf("%s is\n%s, not\n%s", sheet, got, want)
+		}
+	}
+}

@@ -5,8 +5,8 @@ package main
 var (
 	// modules are the scripts that a page loads with type="module", or that a script loads with import().
 	modules = []string{
-		"js/anchors.js",
 		"js/app.js",
+		"js/base/anchors.js",
 		"js/base/origin.js",
 		"js/demo.js",
 		"js/drop.js",

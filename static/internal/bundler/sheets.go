@@ -12,7 +12,7 @@ import (
 func completeSheets(build api.PluginBuild) {
 	build.OnLoad(api.OnLoadOptions{Filter: `\.css$`}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
 		source, err := os.ReadFile(args.Path)
-		sheet := addFallbacks(string(source))
+		sheet := redirectWindowUnits(addFallbacks(string(source)))
 		if filepath.Base(args.Path) == "stage.css" {
 			sheet += numberRules()
 		}
@@ -23,7 +23,14 @@ func completeSheets(build api.PluginBuild) {
 var (
 	sign    = regexp.MustCompile(`content: ?("[^"]*"|attr\([\w-]+\)) / ""`)
 	colours = regexp.MustCompile(`light-dark\(([^(),]+),([^(),]+)\)`)
+	share   = regexp.MustCompile(`(-?[\d.]+)(d?(v[wh]))\b`)
 )
+
+// redirectWindowUnits lets the variables --vw and --vh replace the units that measure the window. Present sets them
+// to a hundredth of its slide, so that no rule makes a slide depend on the window.
+func redirectWindowUnits(sheet string) string {
+	return share.ReplaceAllString(sheet, `calc($1*var(--$3,1$2))`)
+}
 
 // addFallbacks rewrites a style sheet so that it also works in Chrome 110, Safari 16 and Firefox ESR 115.
 // These browsers lack light-dark(), and the syntax content: "x" / "" that hides a symbol from screen readers.

@@ -5,9 +5,11 @@ import { fitPresentedPage } from "../teach/fit.js";
 import { isForBrowser, isForControl, shortcutOf } from "../base/focus.js";
 import { enqueue, navigate, shownPage } from "../navigation/navigation.js";
 import { popped, recall, remember, root, view } from "../base/page.js";
+import { isSlide } from "../base/slide.js";
 import { isPausingKey } from "../play/player.js";
 import { bypassesEngine } from "../navigation/prerendered.js";
 import { remoteInput } from "./remote.js";
+import { scaleSlide } from "../teach/scale.js";
 import { showSlide } from "../teach/slides.js";
 import { shownNotes } from "../teach/speaker.js";
 import { stepInput } from "./steps.js";
@@ -30,6 +32,7 @@ function isSpareEscape(e) {
 // presenting listens.
 export function presenting() {
   root.toggleAttribute("data-present", recall(key, "sessionStorage") === 1 && name !== notes);
+  scaleSlide();
   addEventListener("click", (e) => {
     if (e.target.closest?.("#present,#unpresent")) toggle();
     if (e.target.closest?.("#notes")) e.target.closest("#notes").href = location.href;
@@ -95,6 +98,7 @@ function returnToLesson() {
 
 function toggle() {
   const on = root.toggleAttribute("data-present");
+  scaleSlide();
   panel = null;
   if (!on) showPanel(!view().querySelector(".pair"));
   if (on) root.requestFullscreen?.().catch(() => {}); // a window does, too
@@ -113,7 +117,11 @@ function closePanel() {
   panel = now;
 }
 addEventListener("change", fitPresentedPage);
-addEventListener("resize", fitPresentedPage);
+addEventListener("resize", () => {
+  const wasSlide = isSlide();
+  scaleSlide();
+  if (!wasSlide) fitPresentedPage();
+}, true); // before the listeners that measure the page
 document.fonts.ready.then(fitPresentedPage);
 
 // presented tells the other windows what is shown.

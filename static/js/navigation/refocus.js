@@ -1,4 +1,5 @@
 // Decides what gets the focus, and what scrolls into view, after a step has been morphed in.
+import { isNarrow } from "../base/slide.js";
 import { view } from "../base/page.js";
 import { updateOffscreenPointer } from "./offscreen.js";
 import { scrollToTrial } from "./trialscroll.js";
@@ -80,7 +81,7 @@ function focusSlot(id, aim) {
  * @param {HTMLElement} focus
  */
 function showAnswer(answer, focus) {
-  const isAboveDiagram = matchMedia("(max-width: 1099px)").matches;
+  const isAboveDiagram = isNarrow();
   if (!isAboveDiagram) answer.scrollIntoView({ block: "nearest" });
   findInView(".premise+*")?.scrollIntoView({ block: isAboveDiagram ? "start" : "nearest" });
   const isOnSwitch = focus.isConnected && focus.matches(".your-move.switch");

@@ -3,6 +3,7 @@
 import { clickControl, makeFinder } from "../base/locate.js";
 import { enqueue, isBehind } from "../navigation/navigation.js";
 import { endPress } from "../base/press.js";
+import { slideScale } from "../base/slide.js";
 import { blockedLinkAt, chooseMoment, isMovingEvent, momentAt } from "./strips.js";
 
 const slack = 6; // pixels that the pointer may move within a click
@@ -47,7 +48,7 @@ function drawAt(label, x) {
   const own = label.getBoundingClientRect();
   const lane = label.closest(".lines")?.getBoundingClientRect() ?? own;
   const middle = Math.max(lane.left, Math.min(x, lane.right));
-  label.style.translate = `${middle - own.left - own.width / 2}px`;
+  label.style.translate = `${(middle - own.left - own.width / 2) / slideScale()}px`;
 }
 
 /**

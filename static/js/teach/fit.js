@@ -1,8 +1,9 @@
 // The sizes of Present: the largest type with which a step's diagram, or a chapter's text, stays in its box.
+import { isSlide, unscale } from "../base/slide.js";
 import { root } from "../base/page.js";
 
 const smallestType = 12; // pixels
-const windowHeightInEm = 32.5; // the height of the window, in em of the largest text
+const largestText = 22.15; // pixels
 const stageWidths = { step: 66, stepCards: 78 }; // em; a narrower stage cuts long values
 const smallPrintRatio = 0.93; // of the widest type; larger headings would touch
 const namesWidth = 7; // em, left of a column in a later band
@@ -12,6 +13,9 @@ const namesWidth = 7; // em, left of a column in a later band
  * @param {string} selector
  */
 const findAll = (box, selector) => [...box.querySelectorAll(selector)];
+
+/** @param {Element} part */
+const bottomOf = (part) => unscale(part.getBoundingClientRect()).bottom;
 
 /** @param {Element} part a table or a column, whose width in em engine/render/diagram has planned */
 function plannedWidth(part) {
@@ -38,9 +42,9 @@ function setLargestFittingSize(variable, most, box) {
   /** @param {number} size */
   function fitsAt(size) {
     root.style.setProperty(variable, `${Math.max(size, smallestType)}px`);
-    const bottom = Math.max(...[...box.children].map((part) => part.getBoundingClientRect().bottom));
+    const bottom = Math.max(...[...box.children].map(bottomOf));
     const padding = parseFloat(getComputedStyle(box).paddingBottom);
-    return bottom + box.scrollTop + padding <= box.getBoundingClientRect().bottom + 0.5;
+    return bottom + box.scrollTop + padding <= bottomOf(box) + 0.5;
   }
   if (fitsAt(most)) return;
   let least = smallestType;
@@ -63,11 +67,11 @@ function fitDiagram(box) {
   setLargestFittingSize("--fit", box.clientWidth / stageWidths.step, box);
 }
 
-/** Sizes the page, if it is presented. Call it whenever its content or its window has changed. */
+/** Sizes the page, if it is a slide. Call it whenever its content has changed. */
 export function fitPresentedPage() {
   const text = document.querySelector("#view .telling");
   const diagram = document.querySelector("#view .mid");
-  if (!("present" in root.dataset) || !diagram) return;
-  if (text) setLargestFittingSize("--text-fit", Math.min(innerHeight, (innerWidth * 9) / 16) / windowHeightInEm, text);
+  if (!isSlide() || !diagram) return;
+  if (text) setLargestFittingSize("--text-fit", largestText, text);
   else fitDiagram(diagram);
 }

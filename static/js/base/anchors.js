@@ -1,5 +1,6 @@
-// Places menus and tips beside their controls. theme.js loads it only in a browser without CSS anchors. It sets
-// --menu-inset and --tip-inset, so a rule with an inset of its own still wins.
+// Places menus and tips beside their controls. theme.js loads it in a browser without CSS anchors, and scale.js for
+// a slide. It sets --menu-inset and --tip-inset, so a rule with an inset of its own still wins.
+import { slideScale } from "./slide.js";
 
 const gap = 8; // pixels to the control, and to the edges of the window
 
@@ -47,11 +48,14 @@ function originIn(parent) {
  */
 function placeBeside(owner, property, control, width, height) {
   const at = control.getBoundingClientRect();
-  const origin = originIn(owner);
+  const scale = slideScale();
   const room = document.documentElement;
-  const left = firstFittingStart([at.left, at.right - width], width, room.clientWidth);
-  const top = firstFittingStart([at.bottom + gap, at.top - gap - height], height, innerHeight);
-  owner.style.setProperty(property, `${top - origin.top}px auto auto ${left - origin.left}px`);
+  const left = firstFittingStart([at.left, at.right - width * scale], width * scale, room.clientWidth);
+  const top = firstFittingStart([at.bottom + gap, at.top - gap - height * scale], height * scale, innerHeight);
+  const isAbovePage = owner.matches(":is(:popover-open)"); // then its inset is in the pixels of the window
+  const origin = isAbovePage ? new DOMRect() : originIn(owner);
+  const unit = isAbovePage ? 1 : scale;
+  owner.style.setProperty(property, `${(top - origin.top) / unit}px auto auto ${(left - origin.left) / unit}px`);
 }
 
 /** @param {string} selector */

@@ -100,3 +100,23 @@ func TestLectureWithoutItsReport(t *testing.T) {
 	}
 	wantText(t, "the error page", text(body(t, r)), `there is no report "hdds-17579"`)
 }
+
+// The summary of HDDS-16810 links to a patched run in which the BCSIDs converge, and that run leads back.
+func TestSummaryLinksToConvergence(t *testing.T) {
+	for _, chapter := range []string{"/s/hdds-16810/walk/summary", "/s/hdds-16810/walk/diverge/summary"} {
+		link := mustFind(t, read(t, chapter), ".says a").attr("href")
+		at := parseLink(t, link)
+		view := engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step)
+		for _, node := range []string{"d1", "d2", "d3"} {
+			if !at.Setup.Is(node, "cap") {
+				t.Errorf("%s is not patched in %s", node, link)
+			}
+			if cell, _ := view.Cell(node + "/container/bcsid"); cell.Value != "4" {
+				t.Errorf("%s has the BCSID %q in %s, want 4", node, cell.Value, link)
+			}
+		}
+		if got := find(read(t, link), `.sections [href*="/walk/"]`).attr("href"); got != chapter {
+			t.Errorf("%s leads back to %q, want %s", link, got, chapter)
+		}
+	}
+}

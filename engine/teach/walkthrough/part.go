@@ -1,6 +1,7 @@
 package walkthrough
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"path"
@@ -100,6 +101,8 @@ type Mark struct {
 	Claim     claim.Claim // that it names
 	Place     string      // key of the place that it points at, in Component or else in all nodes
 	Targets   string      // keys of the cells that it points at, with spaces between them
+	// Run is the state that it links to, or nil.
+	Run *address.Address
 }
 
 // Fill gives what stands in place of a mark, written without its braces.
@@ -107,6 +110,7 @@ type Mark struct {
 //	om2               the component
 //	cell KEY          the value of a cell
 //	at TARGET: TEXT   the text, which points at a place or at cells
+//	run CALLS: TEXT   the text, which links to the state after these commands
 //	step, event       the number of the step that is shown, and its event in words
 //	next CODE         an event in words, with the values of this state
 //	verdict PROPERTY  its outcome; "reason PROPERTY" the clause that fails
@@ -141,6 +145,7 @@ var markFillers = map[string]func(p Part, arg string) (Mark, error){
 		return Mark{Text: c.Said(), Cell: key}, nil
 	},
 	"at":   fillPointer,
+	"run":  fillRunLink,
 	"step": func(p Part, _ string) (Mark, error) { return Mark{Text: fmt.Sprint(p.At.Step)}, nil },
 	"event": func(p Part, _ string) (Mark, error) {
 		if p.At.Step == 0 {
@@ -205,6 +210,20 @@ var markFillers = map[string]func(p Part, arg string) (Mark, error){
 	},
 	"issue": func(p Part, _ string) (Mark, error) { return Mark{Text: p.At.Scenario.Issue}, nil },
 	"prose": func(_ Part, text string) (Mark, error) { return Mark{Text: text}, nil },
+}
+
+// fillRunLink fills in the mark {{run COMMANDS: words}}.
+func fillRunLink(p Part, arg string) (Mark, error) {
+	commands, words, _ := strings.Cut(arg, ": ")
+	if words == "" {
+		return Mark{}, errors.New("write commands, a colon, and the words: {{run preset patched at 12: with the patch}}")
+	}
+	scene, err := p.At.Scenario.Look(commands)
+	if err != nil {
+		return Mark{}, err
+	}
+	at := partFromScene(p.At.Scenario, scene).At
+	return Mark{Text: words, Run: &at}, nil
 }
 
 func (p Part) findVerdict(name string) (engine.PropertyStatus, error) {

@@ -63,6 +63,9 @@ func (ch shownChapter) fillPlaceholder(mark string, p walkthrough.Part) (says st
 		return `<span class="cell told">` + text + "</span>", len(m.Text) > short
 	case m.Component != "":
 		return `<b class="part">` + ch.renderPointer(m) + "</b>", false
+	case m.Run != nil:
+		m.Run.Left = ch.returnAddress()
+		return fmt.Sprintf(`<a href="%s">%s</a>`, html.EscapeString(ch.Places.Href(*m.Run)), text), true
 	case m.Claim.ID != "":
 		return fmt.Sprintf(`<a href="%s">%s</a>`, html.EscapeString(ch.Places.Claim(p.At.Scenario, m.Claim)), text), false
 	}

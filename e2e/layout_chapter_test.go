@@ -60,7 +60,7 @@ func TestConstantKeepsItsLine(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOff)
 	tb.size(1280, 720)
-	for _, chapter := range []string{"elected", "patched?answer=newreached"} {
+	for _, chapter := range []string{"patched", "patched?answer=newreached"} {
 		tb.open(common(t) + "/s/hdds-17579/walk/" + chapter)
 		const status = `[data-place="leader-status"] .thing > b`
 		want(t, "the status in "+chapter, tb.text(status), "LEADER_AND_NOT_READY")

@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
@@ -51,5 +52,27 @@ func TestLectureOnDivergence(t *testing.T) {
 	want := map[string][2]bool{"hdds-17458": {true, true}, "hdds-17579": {false, false}, "hdds-16810": {true, true}}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("whether the replicas have diverged, before and after waiting (-want +got):\n%s", diff)
+	}
+}
+
+// In each bug of the lecture, the class predicts what a fix does.
+func TestLectureTriesEachFix(t *testing.T) {
+	lecture := walkthrough.Lectures(listed())[0]
+	triesFix := map[*engine.Scenario]bool{}
+	for _, stop := range lecture.Stops {
+		w, err := stop.Read()
+		if err != nil {
+			t.Fatal(err)
+		}
+		i, _ := walkthrough.Find(w.Abouts(), stop.At)
+		c := w.Chapters[i]
+		if c.Asks() && c.Shown.At.Setup != c.Before.At.Setup {
+			triesFix[stop.At.Scenario] = true
+		}
+	}
+	for _, bug := range lecture.Bugs {
+		if !triesFix[bug] {
+			t.Errorf("no chapter on %s asks about another version", bug.ID)
+		}
 	}
 }

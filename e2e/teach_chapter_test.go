@@ -20,7 +20,7 @@ func startWalkthrough(t *testing.T) string {
 	return startScenarios(t, []*engine.Scenario{&s}) + "/s/hdds-17458/walk/"
 }
 
-// TestPlay checks that the steps to a chapter play under its text, in one entry of the history,
+// TestPlay checks that the steps to a chapter play before its text appears, in one entry of the history,
 // and that a reader can replay them.
 func TestPlay(t *testing.T) {
 	t.Parallel()
@@ -31,7 +31,8 @@ func TestPlay(t *testing.T) {
 	eval[bool](tb, holdSteps)
 	tb.press(kb.ArrowRight)
 	tb.wait(`[data-plays] #view[data-step="12"]`)
-	says(t, tb, ".tale", "still has the delete marker")
+	const showsResult = `document.querySelector(".says").innerText.includes("still has the delete marker")`
+	want(t, "whether the text states the result on the way", eval[bool](tb, showsResult), false)
 	want(t, "the first step has an address", tb.location(), walkthrough+"decides?k=12")
 	want(t, "whether the question is asked on the way", tb.exists("#ask, .due"), false)
 
@@ -40,6 +41,7 @@ func TestPlay(t *testing.T) {
 	tb.nextStep()
 	tb.wait(`#view[data-step="14"] #ask`)
 	tb.awaitsAddress(walkthrough + "decides")
+	want(t, "whether the text states the result at the end", eval[bool](tb, showsResult), true)
 
 	tb.click("#replay")
 	tb.wait(`[data-plays] #view[data-step="11"]`)

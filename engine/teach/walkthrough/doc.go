@@ -20,6 +20,9 @@
 // A chapter starts where the previous one ended, and "run" continues from there. "show" highlights
 // the places that display its cells, on every replica. Without it, nothing is dimmed.
 //
+// The steps from the previous chapter are its lead-in. The text appears when they have played. Only a first paragraph
+// that sets the scene is shown at once: one that others follow, and that has no {{at …}} or {{cell …}}.
+//
 // {{chapter NAME}} gives the chapter's name in links. These options may follow it:
 //
 //   - summary: it ends the main part, with four lines: **Failure:** (or **Harm:**), **Cause:**,
@@ -38,6 +41,8 @@
 //
 //   - {{m1}} is a component, and {{cell m1/revision}} the value of a cell.
 //   - {{prose Kafka 0.10}} is text whose numbers are not checked.
+//   - {{run preset patched at 12: words}} links to the state after some commands, with "; " between them. It opens
+//     in Run, with a way back.
 //   - [[WAL]] and [[member|members]] are terms of the glossary, the second with other display text.
 //   - {{claims …}} lists the claims that the chapter shows. Either all chapters have some, or none.
 //   - {{introduces WAL, m2}} leaves parts of the diagram out until this chapter or, below a question,

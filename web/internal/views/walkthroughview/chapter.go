@@ -85,7 +85,7 @@ func (v View) chapter(whole *walkthrough.Walkthrough, at address.Chapter, link f
 	return p
 }
 
-// watchPrompt is the text that a chapter shows while the reader's choice plays.
+// watchPrompt is the text that a chapter shows while the reader's choice plays, or in place of a withheld text.
 const watchPrompt = "Watch what happens."
 
 // plainNarration returns the text above the diagram without markup.

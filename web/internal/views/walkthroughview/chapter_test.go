@@ -74,11 +74,12 @@ func TestPlaybackRange(t *testing.T) {
 	}
 }
 
-// TestNext checks that the main button passes neither a question nor a move unseen.
+// TestNext checks that the main button passes no text, question or move unseen.
 func TestNext(t *testing.T) {
 	open := walkthroughs(t)
 	for chapter, want := range map[string]string{
-		"deletes?k=3":         "decides",
+		"deletes?k=3":         "deletes",
+		"deletes":             "decides",
 		"decides?k=12":        "decides",
 		"decides":             "decides?answer=shown",
 		"decides?guess=5653":  "decides?answer=5653",

@@ -8,8 +8,8 @@ import (
 	"interleave/engine/address"
 )
 
-// A playback is a range of steps that the diagram plays while the chapter's text stays the same. The address of a
-// step in the middle of it has HasStep set.
+// A playback is a range of steps that the diagram plays within one chapter. The address of a step in the middle of it
+// has HasStep set.
 type playback struct {
 	from, to   int  // the steps where it begins and ends; equal if there is nothing to play
 	showsStart bool // playback begins by showing step from, which the reader has not seen

@@ -290,11 +290,11 @@ func (ch shownChapter) previousSlide() (at address.Chapter, ok bool) {
 	return at, ch.whole.Chapters[ch.index-1].Waits()
 }
 
-// nextButtonTarget returns where the main button leads, and its label. It never skips the result of
-// the reader's turn. ok is false after the last chapter.
+// nextButtonTarget returns where the main button leads, and its label. It never skips a text or the result
+// of the reader's turn. ok is false after the last chapter.
 func (ch shownChapter) nextButtonTarget() (at address.Chapter, label string, ok bool) {
 	switch {
-	case ch.Waits() && ch.at.HasStep:
+	case ch.Waits() && ch.at.HasStep, ch.isPlayingLeadIn():
 		return ch.addressAfterPlayback(), "Next", true
 	case ch.votedTrial() != nil:
 		return ch.trialAddress(ch.votedTrial()), "Try it", true

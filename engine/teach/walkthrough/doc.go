@@ -189,6 +189,7 @@
 // teaches, side by side. It may ask in which of those the replicas converge if the system is left alone. The models
 // decide that, and the answer shows the captions and the end of each tail.
 //
-// A lecture with a mistake is left out of the list. Its pages and the log of "serve --dev" name the mistake, and
-// enginetest.Lectures also checks its text.
+// A lecture is listed only if all its chapters play, and its text has no command, no misplaced title, and no mark or term
+// that cannot be filled in. Otherwise its pages and the log of "serve --dev" name the line. enginetest.Lectures also
+// checks its numbers. A link to a chapter that the lecture has dropped opens that chapter in its walkthrough.
 package walkthrough

@@ -25,8 +25,11 @@ type Lecture struct {
 	Host  *engine.Scenario // has the file, and the addresses of the lecture's own chapters
 	Stops []Stop           // in their running order
 	Bugs  []*engine.Scenario
-	// Mistake begins with the file and the line. If it is not nil, the lecture has no stops.
+	// Mistake is what reading the file has found. It begins with the file and the line. If it is not nil, the lecture
+	// has no stops. [Lecture.Check] also finds the mistakes that take a replay.
 	Mistake error
+
+	check func() error
 }
 
 // A Stop is a chapter in the running order of a lecture.
@@ -38,6 +41,9 @@ type Stop struct {
 	// Read returns the chapters of the stop's bug as one walkthrough, or the lecture's own chapter as a walkthrough of
 	// one chapter. Only its first call plays them.
 	Read func() (*Walkthrough, error)
+
+	line        int      // that declares it in the lecture's file
+	formerNames []string // that old links use for it
 }
 
 // Lectures reads the lectures of some scenarios, without playing them. Their bugs must be among those scenarios.
@@ -53,6 +59,7 @@ func Lectures(all []*engine.Scenario) (lectures []*Lecture) {
 				l.Stops = nil
 				l.Mistake = err
 			}
+			l.check = sync.OnceValue(l.playAll)
 			lectures = append(lectures, l)
 		}
 	}
@@ -60,11 +67,16 @@ func Lectures(all []*engine.Scenario) (lectures []*Lecture) {
 }
 
 // FindStop returns the lecture that an address names, or nil. i is the position of the address among its stops, or -1.
+// The address may have a former name of its chapter.
 func FindStop(lectures []*Lecture, at address.Chapter) (l *Lecture, i int) {
 	for _, l := range lectures {
-		if l.Name == at.Lecture {
-			return l, l.indexOf(at)
+		if l.Name != at.Lecture {
+			continue
 		}
+		if i := l.indexOf(at); i >= 0 {
+			return l, i
+		}
+		return l, slices.IndexFunc(l.Stops, func(s Stop) bool { return s.At.Scenario == at.Scenario && slices.Contains(s.formerNames, at.Name) })
 	}
 	return nil, -1
 }
@@ -102,6 +114,7 @@ func (l *Lecture) checkName(earlier []*Lecture) error {
 // addStop appends a stop that the given line of the file declares.
 func (l *Lecture) addStop(line int, s Stop) error {
 	s.At.Lecture = l.Name
+	s.line = line
 	if l.indexOf(s.At) >= 0 {
 		return l.errorAt(line, "the lecture has the chapter %s of %s already: remove or rename one", s.At.Name, s.At.Scenario.ID)
 	}
@@ -141,6 +154,8 @@ func (l *Lecture) addBug(section lectureSection, all []*engine.Scenario) error {
 		}
 		at := address.Chapter{Scenario: s, Name: name}
 		stop := Stop{At: at, Title: contents.Chapters[i], Minutes: contents.Minutes[i], Bug: len(l.Bugs), Read: read}
+		// A former name that another chapter has now means that chapter.
+		stop.formerNames = slices.DeleteFunc(slices.Clone(contents.Abouts[i].WasNamed), func(old string) bool { return slices.Contains(known, old) })
 		if err := l.addStop(section.line, stop); err != nil {
 			return err
 		}
@@ -175,14 +190,4 @@ func (l *Lecture) readBug(section lectureSection, s *engine.Scenario, names []st
 		first.Text = joinParagraphs(leadIn, rest)
 	}
 	return w, l.checkMarks(section, *first, leadIn)
-}
-
-// checkMarks returns an error for the first mark in a text of a section that the state of p cannot fill in.
-func (l *Lecture) checkMarks(section lectureSection, p Part, text string) error {
-	for _, mark := range Marks(text) {
-		if _, err := p.Fill(mark); err != nil {
-			return l.errorAt(section.lineWith("{{"+mark+"}}"), "{{%s}} cannot be filled in: %v", mark, err)
-		}
-	}
-	return nil
 }

@@ -92,6 +92,14 @@ func TestLecture(t *testing.T) {
 	}
 }
 
+// Markdown that only resembles a title or a command is no mistake.
+func TestLectureMayUseMarkdown(t *testing.T) {
+	const text = "### A subheading\n\n#1 is a [[bucket|pail]]!\n\n- A list"
+	if err := openLecture(t, strings.Replace(twoBugs, "Before.", text, 1)).Check(); err != nil {
+		t.Errorf("the lecture has the mistake %v, want none", err)
+	}
+}
+
 func TestLectureMistakes(t *testing.T) {
 	tests := []struct{ name, old, new, want string }{
 		{name: "no title", old: "# Two bugs", new: "Two bugs", want: "1: a lecture begins with"},
@@ -105,14 +113,23 @@ func TestLectureMistakes(t *testing.T) {
 		{name: "answer not drawn", old: "= hdds-17579", new: "= hdds-16810", want: `14: the chapter draws no report "hdds-16810"`},
 		{name: "the tail disagrees", old: " | It stays.", want: `14: the answer "The bucket" is wrong`},
 		{name: "no right answer", old: "= hdds-17579", new: "= hdds-17458 | No.", want: "14: in 0 of the answers"},
+		{name: "no answers", old: "- The bucket", new: "The bucket", want: "14: the question has 0 answers"},
+		{name: "unknown mark in a caption", old: "A caption", new: "{{om9}}", want: "9: {{om9}} cannot be filled in"},
+		{name: "unknown term", old: "Another beginning", new: "[[bukcet|buckets]]", want: "4: the glossary has no [[bukcet]]"},
+		{name: "open term", old: "Another beginning", new: "A [[bucket", want: "4: a mark is not closed"},
+		{name: "open mark", old: "Another beginning", new: "{{om1} lags", want: "4: a mark is not closed"},
+		{name: "command", old: "Before.", new: "> run to 5", want: "12: a lecture has no commands"},
+		{name: "move", old: "Before.", new: "! Click it.", want: "12: a lecture has no commands"},
+		{name: "title of another level", old: "Before.", new: "### Next\n{{chapter next}}", want: "12: the title of a chapter begins"},
+		{name: "title without a space", old: "Before.", new: "##Next", want: "12: the title of a chapter begins"},
+		{name: "indented title", old: "Before.", new: " ## Next", want: "12: the title of a chapter begins"},
+		{name: "two names", old: "Before.", new: "{{chapter one}}\n{{chapter two}}", want: "13: the chapter has a name already"},
+		{name: "indented bug", old: "{{bug hdds-17458", new: " {{bug hdds-17458", want: "6: this mark begins its line"},
+		{name: "question below a bug", old: "Another beginning.", new: "? Why?", want: "4: only text may follow"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			l := openLecture(t, strings.Replace(twoBugs, test.old, test.new, 1))
-			err := l.Mistake
-			for i := 0; err == nil && i < len(l.Stops); i++ {
-				_, err = l.Stops[i].Read()
-			}
+			err := openLecture(t, strings.Replace(twoBugs, test.old, test.new, 1)).Check()
 			if want := "lectures/two.txt:" + test.want; err == nil || !strings.HasPrefix(err.Error(), want) {
 				t.Errorf("the error is %v, want %s", err, want)
 			}

@@ -22,6 +22,8 @@ type lectureSection struct {
 	lines []string // the first has {{bug …}}, or the chapter's title
 }
 
+func (s lectureSection) isBug() bool { return strings.HasPrefix(s.lines[0], bugMark) }
+
 // lineWith returns the number of the first line that contains words, or else of the section's first line.
 func (s lectureSection) lineWith(words string) int {
 	return s.line + max(0, slices.IndexFunc(s.lines, func(line string) bool { return strings.Contains(line, words) }))
@@ -40,7 +42,9 @@ func (l *Lecture) readFile(all []*engine.Scenario) error {
 	}
 	var mistakes []error
 	for _, section := range sections {
-		if strings.HasPrefix(section.lines[0], bugMark) {
+		if err := l.checkLines(section); err != nil {
+			mistakes = append(mistakes, err)
+		} else if section.isBug() {
 			mistakes = append(mistakes, l.addBug(section, all))
 		} else {
 			mistakes = append(mistakes, l.addOwnChapter(section))
@@ -110,7 +114,7 @@ func (l *Lecture) addOwnChapter(section lectureSection) (err error) {
 		return l.errorAt(section.line, `a chapter draws either the map or some bugs: give it the option "overview", or lines {{beside …}}`)
 	}
 	read := sync.OnceValues(func() (*Walkthrough, error) { return l.readOwnChapter(section, c, offers) })
-	stop := Stop{At: address.Chapter{Scenario: l.Host, Name: c.Name}, Title: c.Title, Minutes: minutesToTell, Read: read}
+	stop := Stop{At: address.Chapter{Scenario: l.Host, Name: c.Name}, Title: c.Title, Minutes: minutesToTell, Read: read, formerNames: c.WasNamed}
 	if c.Ask != nil {
 		stop.Minutes = minutesToAsk
 	}

@@ -189,7 +189,7 @@ func (d *devServer) logWalkthroughErrors(all []*engine.Scenario) {
 		}
 	}
 	for _, lecture := range walkthrough.Lectures(all) {
-		d.logMistakes("a lecture has a mistake", lecture.Host, lecture.Mistake)
+		d.logMistakes("a lecture has a mistake", lecture.Host, lecture.Check())
 	}
 }
 

@@ -157,3 +157,27 @@ func TestLectureSurvivesTheTopBar(t *testing.T) {
 	tb.click(continueLink)
 	tb.wait(inLecture)
 }
+
+// The worksheet does not know the chapter from which it was opened, so its way back is the bookmark.
+func TestWorksheetLeadsBackToTheLecture(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+"/s/hdds-17579/walk/diverge/timing")
+	tb.open(common(t) + "/s/hdds-17458/worksheet/diverge")
+	tb.wait(`#to-lecture[href*="/s/hdds-17579/walk/diverge/timing"]`)
+}
+
+func TestClassReturnsToItsChapterOfTheLecture(t *testing.T) {
+	t.Parallel()
+	const chapter = `#view[data-chapter-link="/s/hdds-17579/walk/diverge/in-short"]`
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-17579/walk/diverge/in-short")
+	student := newTab(t, scriptOn)
+	openLive(student, classroom)
+	teacher.click(`[popovertarget="course"]`)
+	teacher.click(`#course [href*="/walk/primer-"]`)
+	student.wait(`#view[data-chapter^="primer-"]`)
+	teacher.click(`[popovertarget="course"]`)
+	teacher.click("#course [data-lecture]")
+	teacher.wait(chapter)
+	student.wait(chapter)
+}

@@ -2,7 +2,7 @@
 // schedule and the step that is shown.
 //
 //	/s/ID [?] v= e= k= a= w= u= p= b= t= x= g= i= r= n= o= q= f=
-//	/s/ID/challenge/NAME [?] v= e= k= x= h=
+//	/s/ID/challenge/NAME [?] v= e= k= t= x= h=
 //	/s/ID [?] m=REVISION.LENGTH d=DIGEST v= e= k= a= w= u= p= b= t= x= g= i= r= n= o= q= f=
 //
 // The parts come in this order, and a part with its default value is left out. Values use only [A-Za-z0-9.-].

@@ -26,6 +26,12 @@ func Playing(s *engine.Scenario, c engine.Posed) Address {
 	return a
 }
 
+// From returns the same address for a reader who has come from a chapter.
+func (a Address) From(left Chapter) Address {
+	a.Left = left
+	return a
+}
+
 // Plays returns the challenge, if the address plays one.
 func (a Address) Plays() (engine.Posed, bool) {
 	if a.Play.Name == "" {

@@ -51,29 +51,6 @@ func TestNextFollowsTheLecture(t *testing.T) {
 	}
 }
 
-// Run, Check and Report lead back to the lecture's chapter, without any script.
-func TestSectionsLeadBackToTheLecture(t *testing.T) {
-	const chapter = "/s/hdds-17579/walk/diverge/elected"
-	for _, section := range mustFind(t, read(t, chapter), ".sections > a").attrs("href") {
-		if got := find(read(t, section), `.sections [href*="/walk/"]`).attr("href"); got != chapter {
-			t.Errorf("%s leads to %q, want %s", section, got, chapter)
-		}
-	}
-}
-
-func TestLinksThatLeaveTheLecture(t *testing.T) {
-	for link, want := range map[string]string{
-		"/s/hdds-17458/walk/diverge/costs": "/s/hdds-17458/walk/costs",
-		"/s/hdds-17458/walk/gone/timing":   "/s/hdds-17458/walk/timing",
-		"/s/hdds-17458?t=diverge.costs":    "/s/hdds-17458?t=costs",
-		"/s/hdds-17579/notes/diverge":      "/s/hdds-17458/notes/diverge",
-	} {
-		if got := get(reading(), link).Header.Get("Location"); got != want {
-			t.Errorf("%s leads to %q, want %s", link, got, want)
-		}
-	}
-}
-
 // The signs and captions of the panels would answer the open question.
 func TestLectureVoteGivesNothingAway(t *testing.T) {
 	const question = "/s/hdds-17458/walk/diverge/waiting"

@@ -15,7 +15,7 @@ const bookmarkStore = inRoom ? "sessionStorage" : "localStorage";
 /** @param {string} first the address of a walkthrough's first chapter */
 const bookmarkKey = (first) => `viz.lesson.${inRoom ? location.pathname : ""}${pathOf(first)}`;
 
-// The link of the bug that this tab is at in a lecture. Its report's Walkthrough leads there, and not out of the lecture.
+// The link of the chapter that this tab is at in a lecture. Its report's Walkthrough leads there, and not out of the lecture.
 const lectureKey = `viz.lecture.${inRoom ? location.pathname : ""}`;
 
 /**
@@ -25,8 +25,9 @@ const lectureKey = `viz.lecture.${inRoom ? location.pathname : ""}`;
  */
 function findLecture(walkthrough) {
   const link = recall(lectureKey, "sessionStorage");
-  const [report, chapter] = walkthrough.split("/walk/");
-  return chapter && link?.startsWith(`${report}/walk/`) ? link : undefined;
+  const [report, chapter] = pathOf(walkthrough).split("/walk/");
+  const isOfWalkthrough = chapter && !chapter.includes("/"); // a link to a lecture has a bookmark of its own
+  return isOfWalkthrough && link?.startsWith(`${report}/walk/`) ? link : undefined;
 }
 
 /**
@@ -53,15 +54,16 @@ export function updateBookmark(moves = !inRoom) {
     remember(bookmarkKey(lesson), { link, number: Number(chapterNumber) }, bookmarkStore);
     remember(lectureKey, inLecture === undefined ? null : link, "sessionStorage");
   }
+  for (const lecture of document.querySelectorAll("#course a[data-lecture]")) leadToBookmark(lecture);
   if (queryOf(location.search).has("t")) return; // the address names the chapter to return to
   for (const section of document.querySelectorAll(".sections > a, a.section")) leadToBookmark(section);
 }
 
 /**
- * Points a link to a walkthrough at its bookmark. The link keeps its query, which leads back to a run.
+ * Points a link to a walkthrough or a lecture at its bookmark. The link keeps its query, which leads back to a run.
  * @param {Element} section
  */
-function leadToBookmark(section) {
+export function leadToBookmark(section) {
   const plain = section.getAttribute("data-plain-link") ?? section.getAttribute("href") ?? "";
   const link = findLecture(plain) ?? findBookmark(plain)?.link;
   if (!link) return;

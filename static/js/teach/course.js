@@ -30,12 +30,13 @@ export function stayInClass() {
     const url = link.getAttribute("href") ?? "";
     const menu = document.getElementById("course");
     // A link to a report's list of challenges leads a class to the first of them.
+    const [path] = url.split("?");
     const first =
-      url.endsWith("/challenge") && menu?.querySelector(`a[href^="${CSS.escape(url)}/"]`)?.getAttribute("href");
+      path.endsWith("/challenge") && menu?.querySelector(`a[href^="${CSS.escape(path)}/"]`)?.getAttribute("href");
     if (!menu || !(first || menu.contains(link))) return link.setAttribute("target", "_blank");
     e.preventDefault();
     if (!first) replacePage(url);
-    else if (document.documentElement.dataset.at?.startsWith(`${url}/`)) menu.showPopover();
+    else if (document.documentElement.dataset.at?.startsWith(`${path}/`)) menu.showPopover();
     else replacePage(first);
   });
 }

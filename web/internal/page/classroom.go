@@ -27,6 +27,7 @@ type Classroom struct {
 // CourseEntry is a walkthrough with the challenges of its report, which have their goals as labels.
 type CourseEntry struct {
 	Walkthrough NavLink
+	IsLecture   bool // the class goes on at the chapter where it has left it
 	Challenges  []NavLink
 }
 

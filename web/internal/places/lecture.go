@@ -11,15 +11,28 @@ import (
 // AllLectures returns the [walkthrough.Lectures] of the reports. Callers must not modify them.
 func AllLectures(p *Places) []*walkthrough.Lecture { return p.lectures }
 
-// Lectures returns the lectures that can be taught, which are those without a mistake.
+// Lectures returns the lectures that can be taught, which are those without a mistake. Its first call plays them.
 func Lectures(p *Places) []*walkthrough.Lecture {
-	return slices.DeleteFunc(slices.Clone(p.lectures), func(l *walkthrough.Lecture) bool { return l.Mistake != nil })
+	return slices.DeleteFunc(slices.Clone(p.lectures), func(l *walkthrough.Lecture) bool { return l.Check() != nil })
 }
 
-// IsInLecture reports whether the lecture that an address names teaches its chapter.
+// IsInLecture reports whether the lecture that an address names teaches its chapter, or has led to it as a part of a primer.
 func IsInLecture(p *Places, at address.Chapter) bool {
-	_, i := walkthrough.FindStop(p.lectures, at)
-	return i >= 0
+	l, i := walkthrough.FindStop(p.lectures, at)
+	if l == nil || l.Mistake != nil {
+		return false
+	}
+	return i >= 0 || walkthrough.InPrimer(at)
+}
+
+// LectureLink returns the link that ends a side trip from a chapter of a lecture.
+func LectureLink(p *Places, left address.Chapter) page.NavLink {
+	return page.NavLink{Label: "Back to the lecture", Href: p.Path(left.String())}
+}
+
+// LectureWorksheetPath returns the route of the worksheet of a lecture.
+func LectureWorksheetPath(l *walkthrough.Lecture) string {
+	return "/s/" + l.Host.ID + "/worksheet/" + l.Name
 }
 
 // LectureNotesPath returns the route of the speaker's notes on a lecture.

@@ -143,7 +143,7 @@ func (p Page) scriptAttributes() templ.Attributes {
 		n, _ := l.chapterNumber()
 		a["data-lesson"] = l.addressURL(l.firstChapter())
 		a["data-chapter-link"] = l.chapterURL(l.Chapter)
-		a["data-in-lecture"] = l.stop().Bug > 0
+		a["data-in-lecture"] = l.stop().Bug > 0 || l.position > 0 // a glance at its opening does not count
 		a["data-chapter-number"] = n
 	}
 	return a

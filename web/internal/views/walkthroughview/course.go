@@ -1,6 +1,7 @@
 package walkthroughview
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/a-h/templ"
@@ -32,8 +33,8 @@ func (ch shownChapter) isListedInCourse() bool { return ch.lecture != nil || ch.
 
 // ozoneMap renders a map of Ozone's components, with a pin for each bug of the lecture, or else of the course.
 func (ch shownChapter) ozoneMap() templ.Component {
-	if ch.lecture != nil {
-		return page.OzoneMap(places.LecturePins(ch.Places, ch.lecture))
+	if lecture := cmp.Or(ch.lecture, ch.leftLecture); lecture != nil {
+		return page.OzoneMap(places.LecturePins(ch.Places, lecture))
 	}
 	return page.OzoneMap(places.MapPins(ch.Places))
 }
@@ -51,15 +52,18 @@ func (ch shownChapter) courseLink() page.NavLink {
 
 // nextWalkthrough returns the walkthrough that follows this one, if there is one.
 func (ch shownChapter) nextWalkthrough() (next walkthrough.CoursePart, ok bool) {
+	if ch.leftLecture != nil {
+		return next, false
+	}
 	if i := ch.courseIndex(); i >= 0 && i+1 < len(ch.Course) {
 		return ch.Course[i+1], true
 	}
 	return next, false
 }
 
-// offeredPrimer returns the primer that the first chapter of a walkthrough recommends, or false if there
-// is none.
-func (ch shownChapter) offeredPrimer() (primer walkthrough.CoursePart, ok bool) {
+// offeredPrimer returns the beginning of the primer that the first chapter of a walkthrough or a lecture
+// recommends, or false if there is none.
+func (ch shownChapter) offeredPrimer() (primer address.Chapter, ok bool) {
 	_, hasPrevious := ch.previousChapter()
 	if hasPrevious || ch.Asks() || ch.whole.IsPrimer || !ch.isListedInCourse() {
 		return primer, false
@@ -69,14 +73,19 @@ func (ch shownChapter) offeredPrimer() (primer walkthrough.CoursePart, ok bool) 
 	if i < 0 {
 		return primer, false
 	}
-	return ch.Course[i], true
+	primer = ch.Course[i].First
+	primer.Lecture = ch.at.Lecture
+	return primer, true
 }
 
 // practiceURL returns the URL of step 0 of the run that the last main chapter shows.
 func (ch shownChapter) practiceURL() string {
 	last := ch.whole.Chapters[max(0, ch.whole.Main()-1)]
-	return ch.Places.Href(last.Shown.At.At(0))
+	return ch.Places.Href(ch.fromLecture(last.Shown.At.At(0)))
 }
+
+// fromLecture adds the way back to an address, if the chapter is in a lecture.
+func (ch shownChapter) fromLecture(a address.Address) address.Address { return a.From(ch.stop().At) }
 
 // closingChallenge returns the challenge with which the walkthrough ends. ok is false if there is none,
 // as in a primer or in a reader's notes.
@@ -86,10 +95,13 @@ func (ch shownChapter) closingChallenge() (c engine.Posed, ok bool) {
 }
 
 // linkAfterLastChapter returns the link of the main button after the last chapter: to the
-// challenge, the next walkthrough or the step page.
+// challenge, the lecture that has led here, the next walkthrough or the step page.
 func (ch shownChapter) linkAfterLastChapter() page.NavLink {
 	if c, ok := ch.closingChallenge(); ok {
-		return page.NavLink{Label: challengeLabel(c), Href: ch.Places.Href(address.Playing(ch.at.Scenario, c))}
+		return page.NavLink{Label: challengeLabel(c), Href: ch.Places.Href(ch.fromLecture(address.Playing(ch.at.Scenario, c)))}
+	}
+	if back, ok := ch.linkToLeftLecture(); ok {
+		return back
 	}
 	if next, ok := ch.nextWalkthrough(); ok {
 		return page.NavLink{Label: "Next walkthrough", Href: ch.addressURL(next.First)}
@@ -118,21 +130,17 @@ func (ch shownChapter) exitLinks() []page.NavLink {
 	return append(links, all)
 }
 
-// handoutURLs returns the addresses of the worksheet and the speaker's notes that have the chapter. A lecture has notes
-// of its own. Its bugs have the worksheets of their walkthroughs, and its own chapters have none.
+// handoutURLs returns the addresses of the worksheet and the speaker's notes that have the chapter.
 func (ch shownChapter) handoutURLs() (worksheet, notes string) {
 	s := ch.at.Scenario
 	if ch.whole.IsPrimer {
 		worksheet = ch.Places.Path("/s/" + s.ID + primerPath)
 		return worksheet, worksheet + "/notes"
 	}
-	if !ch.whole.IsLecture {
-		worksheet = ch.Places.Path(address.WalkthroughPath(s))
-	}
 	if ch.lecture != nil {
-		return worksheet, ch.Places.Path(places.LectureNotesPath(ch.lecture))
+		return ch.Places.Path(places.LectureWorksheetPath(ch.lecture)), ch.Places.Path(places.LectureNotesPath(ch.lecture))
 	}
-	return worksheet, ch.Places.Notes(s)
+	return ch.Places.Path(address.WalkthroughPath(s)), ch.Places.Notes(s)
 }
 
 // notesURL returns the address of the speaker's notes on the chapter.

@@ -124,7 +124,8 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 	if at.Text != "" {
 		return resolveNotesChapter(at)
 	}
-	whole, at, err := h.loadChapters(at)
+	named, _ := walkthrough.FindStop(h.view.Lectures, at)
+	whole, at, err := h.loadChapters(h.withLectureStart(at))
 	if err != nil {
 		return resolvedChapter{}, err
 	}
@@ -132,6 +133,9 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 	if !ok {
 		detail := fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, quote.Input(at.Name))
 		begin := page.NavLink{Label: "Begin the walkthrough", Href: h.FirstChapterURL(at.Scenario)}
+		if named != nil {
+			begin = page.NavLink{Label: "Begin the lecture", Href: h.Path(named.Stops[0].At.String())}
+		}
 		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is nothing here", detail, begin)
 	}
 	return resolvedChapter{at: to, whole: whole, warning: note}, nil

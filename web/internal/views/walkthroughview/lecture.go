@@ -2,13 +2,18 @@ package walkthroughview
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/a-h/templ"
 
+	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/claim"
 	"interleave/engine/render/diagram"
 	"interleave/engine/teach/walkthrough"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // In a lecture, the walkthrough of a shownChapter has only the chapters of one bug, or one chapter of the lecture's
@@ -24,6 +29,26 @@ func (ch shownChapter) stop() walkthrough.Stop {
 
 // beginsBug reports whether a lecture turns to another bug with this chapter.
 func (ch shownChapter) beginsBug() bool { return ch.stop().Bug > 0 && ch.index == 0 }
+
+// linkToLeftLecture returns the link from a primer to the lecture that has led there. Only the first chapter of a lecture
+// offers the primer.
+func (ch shownChapter) linkToLeftLecture() (link page.NavLink, ok bool) {
+	if ch.leftLecture == nil {
+		return link, false
+	}
+	return places.LectureLink(ch.Places, ch.leftLecture.Stops[0].At), true
+}
+
+// claimURL returns the URL of a claim on the report page. From a lecture, that page leads back to the chapter.
+func (ch shownChapter) claimURL(s *engine.Scenario, c claim.Claim) string {
+	link := ch.Places.Claim(s, c)
+	if ch.lecture == nil || ch.isPrinted || s != ch.at.Scenario {
+		return link
+	}
+	state := ch.First().At.From(ch.stop().At)
+	report, anchor, _ := strings.Cut(link, "#")
+	return page.Return{Href: ch.Places.Href(state), Query: state.Query()}.Carry(report) + "#" + anchor
+}
 
 // bugLabel returns words such as "Bug 2 of 3 · HDDS-17579".
 func bugLabel(lecture *walkthrough.Lecture, bug int) string {
@@ -51,8 +76,11 @@ func (ch shownChapter) dotClasses(i int) map[string]bool {
 	return map[string]bool{"own": stops[i].Bug == 0, "begins": i > 0 && stops[i].Bug != stops[i-1].Bug}
 }
 
-// previousChapter returns where Back leads. ok is false in the first chapter.
+// previousChapter returns where Back leads. ok is false in the first chapter, unless a lecture has led there.
 func (ch shownChapter) previousChapter() (at address.Chapter, ok bool) {
+	if ch.leftLecture != nil && ch.index == 0 {
+		return ch.leftLecture.Stops[0].At, true
+	}
 	if ch.lecture != nil {
 		return ch.lecture.Stops[max(0, ch.position-1)].At, ch.position > 0
 	}

@@ -67,7 +67,7 @@ func (ch shownChapter) fillPlaceholder(mark string, p walkthrough.Part) (says st
 		m.Run.Left = ch.returnAddress()
 		return fmt.Sprintf(`<a href="%s">%s</a>`, html.EscapeString(ch.Places.Href(*m.Run)), text), true
 	case m.Claim.ID != "":
-		return fmt.Sprintf(`<a href="%s">%s</a>`, html.EscapeString(ch.Places.Claim(p.At.Scenario, m.Claim)), text), false
+		return fmt.Sprintf(`<a href="%s">%s</a>`, html.EscapeString(ch.claimURL(p.At.Scenario, m.Claim)), text), false
 	}
 	return "<b>" + text + "</b>", true
 }

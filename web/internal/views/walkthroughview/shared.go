@@ -108,9 +108,9 @@ func (p notePage) diagramLegend() templ.Component {
 }
 
 // returnAddress returns the chapter to which a step page leads back. It is empty for a reader's
-// note: links have no room for notes, so static/js/teach/walks.js remembers that address. A lecture's own chapter leads to no step.
+// note: links have no room for notes, so static/js/teach/walks.js remembers that address.
 func (ch shownChapter) returnAddress() address.Chapter {
-	if ch.isReaderNote() || ch.whole.IsLecture {
+	if ch.isReaderNote() {
 		return address.Chapter{}
 	}
 	return ch.at.Plain()

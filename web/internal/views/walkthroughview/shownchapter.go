@@ -22,6 +22,7 @@ type shownChapter struct {
 	at          address.Chapter
 	lecture     *walkthrough.Lecture // nil outside a lecture
 	position    int                  // in lecture.Stops
+	leftLecture *walkthrough.Lecture // in a primer, the lecture that has led there; or nil
 	isPrinted   bool
 	names       diagramNames  // what the text can point at; nil in a handout
 	notedPlaces []notes.Place // those that a reader's note points at
@@ -31,6 +32,10 @@ func (v View) newShownChapter(whole *walkthrough.Walkthrough, at address.Chapter
 	i, _ := walkthrough.Find(whole.Abouts(), at)
 	l := shownChapter{View: v, Chapter: whole.Chapters[i], whole: whole, index: i, at: at}
 	l.lecture, l.position = walkthrough.FindStop(v.Lectures, at)
+	if whole.IsPrimer {
+		l.leftLecture = l.lecture
+		l.lecture = nil
+	}
 	return l
 }
 
@@ -46,7 +51,7 @@ func resolve(at address.Chapter, whole *walkthrough.Walkthrough) (to address.Cha
 		note = fmt.Sprintf("This link is for chapter %d of an older walkthrough, so you see the nearest one.", at.N)
 	}
 	if name, isMoved := movedAnswer(at, whole); isMoved {
-		return address.Chapter{Scenario: at.Scenario, Name: name}, questionChanged, true
+		return address.Chapter{Scenario: at.Scenario, Name: name, Lecture: at.Lecture}, questionChanged, true
 	}
 	if same, ok := findFormerState(at, whole, i); ok {
 		to, note = withFormerChoice(same, at, whole.Chapters[i])
@@ -340,9 +345,6 @@ func (ch shownChapter) glossaryText() string {
 // menuLinks returns the links of the menu.
 func (ch shownChapter) menuLinks() []page.NavLink {
 	href, _ := ch.handoutURLs()
-	if href == "" {
-		return []page.NavLink{ch.courseLink()}
-	}
 	return []page.NavLink{ch.courseLink(), {Label: "Worksheet to print", Href: href}}
 }
 

@@ -25,7 +25,16 @@ func tryItButton(r *steprun.Run) controls.Button {
 	if !ok || isSolutionOf(r, task) {
 		return related.OwnRunButton(r)
 	}
-	return controls.Button{ID: "try-it", Label: TaskTitle, Link: page.Link{Href: r.Places().Href(address.Playing(r.Addr().Scenario, task))}}
+	return controls.Button{ID: "try-it", Label: TaskTitle, Link: taskLink(r, task)}
+}
+
+// taskLink returns the link to the start of a task. It keeps the way back to a lecture.
+func taskLink(r *steprun.Run, task engine.Posed) page.Link {
+	start := address.Playing(r.Addr().Scenario, task)
+	if left := r.Addr().Left; left.Lecture != "" {
+		start = start.From(left)
+	}
+	return page.Link{Href: r.Places().Href(start)}
 }
 
 // nextTaskButton returns the button to the task after the one that the reader has won with r, or the zero button.
@@ -38,7 +47,7 @@ func nextTaskButton(r *steprun.Run) controls.Button {
 	if !ok {
 		return controls.Button{}
 	}
-	return controls.Button{ID: "next-task", Label: "A harder task", Link: page.Link{Href: r.Places().Href(address.Playing(r.Addr().Scenario, next))}}
+	return controls.Button{ID: "next-task", Label: "A harder task", Link: taskLink(r, next)}
 }
 
 // taskOfRun returns the task whose goal is the failure that r's events cause unpatched.

@@ -279,9 +279,7 @@ func TestAnchorsAsRead(t *testing.T) {
 		}
 	}
 	if enginetest.Update() && !t.Failed() {
-		if err := os.WriteFile(anchorGolden, []byte(strings.Join(now, "\n")+"\n"), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		enginetest.Golden(t, anchorGolden, strings.Join(now, "\n")+"\n")
 		return
 	}
 	for _, line := range before {

@@ -54,9 +54,7 @@ func TestFingerprintsOfPresets(t *testing.T) {
 		}
 	}
 	if enginetest.Update() && !t.Failed() {
-		if err := os.WriteFile(golden, []byte(now.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		enginetest.Golden(t, golden, now.String())
 	}
 }
 

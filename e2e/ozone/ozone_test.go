@@ -1,7 +1,6 @@
 package main
 
 import (
-	"flag"
 	"maps"
 	"net"
 	"os"
@@ -11,12 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"interleave/engine"
+	"interleave/engine/enginetest"
 )
-
-var update = flag.Bool("update", false, "write the summaries of the reports again")
 
 // eachReport runs a subtest for each report.
 func eachReport(t *testing.T, test func(*testing.T, *report)) {
@@ -71,13 +67,8 @@ func TestModelsAgree(t *testing.T) {
 		if err != nil {
 			t.Error(err)
 		}
-		if *update {
-			if err := os.WriteFile(filepath.Join("..", "..", r.summaryFile()), []byte(summary), 0o644); err != nil {
-				t.Fatal(err)
-			}
-		} else if diff := cmp.Diff(r.scenario.Compared, summary); diff != "" {
-			t.Errorf("%s does not fit the data (- it says, + it is): go test ./e2e/ozone -update\n%s", r.summaryFile(), diff)
-		}
+		file := filepath.Join("..", "..", r.summaryFile())
+		enginetest.EmbeddedGolden(t, file, r.scenario.Compared, summary, "if that is meant, run go test ./e2e/ozone -update")
 	})
 }
 

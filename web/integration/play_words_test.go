@@ -13,8 +13,6 @@ import (
 	"testing"
 
 	"interleave/engine/enginetest"
-
-	gocmp "github.com/google/go-cmp/cmp"
 )
 
 // placesWith returns "node/place" for each part of a page's diagram that has a CSS class.
@@ -119,15 +117,7 @@ func testWhatPlaySays(t *testing.T, bugs int) {
 		_, rest, _ := strings.Cut(string(stored), title)
 		out.WriteString(title + rest)
 	}
-	if enginetest.Update() {
-		if err := os.WriteFile(golden, []byte(out.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, _ := os.ReadFile(golden)
-	if diff := gocmp.Diff(string(want), out.String()); diff != "" {
-		t.Errorf("Play differs from %s, which -update writes again:\n%s", golden, diff)
-	}
+	enginetest.Golden(t, golden, out.String())
 }
 
 // TestPatchedPlayStopsAtAFailureThatRemains uses a known limit of the patch, whose tail goes on after it.

@@ -4,11 +4,8 @@ package integration
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
-
-	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine/enginetest"
 )
@@ -39,19 +36,7 @@ func TestMenuAgreesWithItsPages(t *testing.T) {
 		}
 	}
 
-	const golden = "testdata/menu.txt"
-	if enginetest.Update() {
-		if err := os.WriteFile(golden, []byte(got.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(golden)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(string(want), got.String()); diff != "" {
-		t.Errorf("the menu differs from %s, which -update writes again:\n%s", golden, diff)
-	}
+	enginetest.Golden(t, "testdata/menu.txt", got.String())
 }
 
 // ownBox returns the sign and the label of the box of the versions that a page shows.

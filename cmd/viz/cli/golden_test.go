@@ -1,33 +1,11 @@
 package cli
 
 import (
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"interleave/engine/enginetest"
 )
-
-// wantGolden fails unless a text is that of the file with the name in testdata. go test -update rewrites the file.
-func wantGolden(t *testing.T, name, text string) {
-	t.Helper()
-	file := filepath.Join("testdata", name+".txt")
-	if enginetest.Update() {
-		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(strings.Split(string(want), "\n"), strings.Split(text, "\n")); diff != "" {
-		t.Errorf("the output differs from %s; if it is right, run go test -update (-want +got):\n%s", file, diff)
-	}
-}
 
 // TestWording keeps the prose of the terminal, so that other tests need not quote it.
 func TestWording(t *testing.T) {
@@ -46,6 +24,8 @@ func TestWording(t *testing.T) {
 		{name: "step-waits", args: "step " + pausedRun, code: exitOK},
 		{name: "step-can-fail", args: "step /s/hdds-17458?k=13&p=report", code: exitOK},
 	} {
-		t.Run(c.name, func(t *testing.T) { wantGolden(t, c.name, mustRun(t, c.code, strings.Fields(c.args)...)) })
+		t.Run(c.name, func(t *testing.T) {
+			enginetest.Golden(t, "testdata/"+c.name+".txt", mustRun(t, c.code, strings.Fields(c.args)...))
+		})
 	}
 }

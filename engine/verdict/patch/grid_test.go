@@ -2,7 +2,6 @@ package patch_test
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -49,23 +48,11 @@ func printGrid(g patch.Grid) string {
 
 // With -update, TestGridsOfTheReports rewrites testdata/grids.txt.
 func TestGridsOfTheReports(t *testing.T) {
-	const golden = "testdata/grids.txt"
 	var got string
 	for _, s := range reports() {
 		got += "# " + s.ID + "\n" + printGrid(compare(s)) + "\n"
 	}
-	if enginetest.Update() {
-		if err := os.WriteFile(golden, []byte(got), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(golden)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(string(want), got); diff != "" {
-		t.Errorf("the grids differ from %s (- was, + is):\n%s", golden, diff)
-	}
+	enginetest.Golden(t, "testdata/grids.txt", got)
 }
 
 func TestEachCellOfTheReportsHasAStoredResult(t *testing.T) {

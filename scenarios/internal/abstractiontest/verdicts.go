@@ -2,10 +2,7 @@ package abstractiontest
 
 import (
 	"fmt"
-	"os"
 	"testing"
-
-	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine"
 	"interleave/engine/enginetest"
@@ -38,13 +35,8 @@ func Verdicts(t *testing.T, s *engine.Scenario, abstract func(engine.Setup) engi
 		}
 		got += block
 	}
-	if enginetest.Update() {
-		if err := os.WriteFile(golden, []byte(got), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	} else if diff := cmp.Diff(s.AbstractVerdicts, got); diff != "" {
-		t.Errorf("the results differ from %s (- was, + is): if that is meant, delete this report's line in scenarios/fingerprints.txt, and run go test ./scenarios -run Fingerprints -update\n%s", golden, diff)
-	}
+	const advice = "if that is meant, delete this report's line in scenarios/fingerprints.txt, and run go test ./scenarios -run Fingerprints -update"
+	enginetest.EmbeddedGolden(t, golden, s.AbstractVerdicts, got, advice)
 }
 
 // formatProof formats the search result of a setup's abstraction as the block that abstraction.FindProof reads. It fails

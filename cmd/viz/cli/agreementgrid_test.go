@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/PuerkitoBio/goquery"
+
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
@@ -40,22 +42,23 @@ var (
 	statedCondition = regexp.MustCompile(`[Oo]nly if (.*?)\.(?: |$)`)
 )
 
-func readGrid(t *testing.T, page element) (rows []shownRow) {
+func readGrid(t *testing.T, page *goquery.Selection) (rows []shownRow) {
 	t.Helper()
-	notes := page.all(".grid-notes > li")
-	for _, tr := range page.all("#grid-table tbody > tr:has(td)") {
-		row := shownRow{name: tr.first("th").textWithout("sup"), run: tr.first("th > a").attr("href")}
-		if m := statedCondition.FindStringSubmatch(firstViewOf(page, row.name).first("th > small").text()); m != nil {
+	notes := page.Find(".grid-notes > li")
+	for _, tr := range page.Find("#grid-table tbody > tr:has(td)").EachIter() {
+		row := shownRow{name: textWithout(tr.Find("th"), "sup"), run: tr.Find("th > a").AttrOr("href", "")}
+		if m := statedCondition.FindStringSubmatch(textOf(firstViewOf(page, row.name).Find("th > small"))); m != nil {
 			row.condition = m[1]
 		}
-		for _, td := range tr.all("td") {
-			cell := shownCell{column: td.attr("data-column"), run: td.first("a").attr("href")}
-			for _, result := range page.all(`[id="` + td.first("button").attr("popovertarget") + `"] li > p:not(.dim)`) {
-				cell.properties = append(cell.properties, quotedTitle.FindStringSubmatch(result.text())[1])
+		for _, td := range tr.Find("td").EachIter() {
+			cell := shownCell{column: td.AttrOr("data-column", ""), run: td.Find("a").AttrOr("href", "")}
+			popover := page.Find(`[id="` + td.Find("button").AttrOr("popovertarget", "") + `"]`)
+			for _, result := range popover.Find("li > p:not(.dim)").EachIter() {
+				cell.properties = append(cell.properties, quotedTitle.FindStringSubmatch(textOf(result))[1])
 			}
-			for number := range strings.SplitSeq(td.first("sup").textWithout(".sr"), ",") {
+			for number := range strings.SplitSeq(textWithout(td.Find("sup"), ".sr"), ",") {
 				if n, err := strconv.Atoi(number); err == nil {
-					cell.notes += notes[n-1].text()
+					cell.notes += textOf(notes.Eq(n - 1))
 				}
 			}
 			row.cells = append(row.cells, cell)
@@ -69,13 +72,9 @@ func readGrid(t *testing.T, page element) (rows []shownRow) {
 }
 
 // firstViewOf returns the row of a failure in the first view of Check.
-func firstViewOf(page element, name string) (row element) {
-	for _, tr := range page.all("#failure-table tbody > tr:has(td)") {
-		if tr.first("th").textWithout("small, .tag") == name {
-			return tr
-		}
-	}
-	return row
+func firstViewOf(page *goquery.Selection, name string) *goquery.Selection {
+	hasName := func(_ int, tr *goquery.Selection) bool { return textWithout(tr.Find("th"), "small, .tag") == name }
+	return page.Find("#failure-table tbody > tr:has(td)").FilterFunction(hasName).First()
 }
 
 // violatedTitles returns the titles of the properties that a run violates, with its tail if they are about liveness.
@@ -152,8 +151,10 @@ func compareCrosses(t *testing.T, server pageServer, s *engine.Scenario) {
 			if !isTooLong && !strings.EqualFold(boxTitle.FindStringSubmatch(title)[1], cell.column) {
 				t.Errorf("%s: %s has the box %q", name, cell.run, title)
 			}
-			namesCell := func(e element) bool { return strings.HasPrefix(e.text(), cell.column+": "+row.name) }
-			if !slices.ContainsFunc(parsePage(t, markup).all(".cited"), namesCell) {
+			namesCell := func(_ int, e *goquery.Selection) bool {
+				return strings.HasPrefix(textOf(e), cell.column+": "+row.name)
+			}
+			if !parsePage(t, markup).Find(".cited").IsFunction(namesCell) {
 				t.Errorf("%s: %s does not name that fix and that failure", name, cell.run)
 			}
 		}
@@ -180,12 +181,12 @@ func compareTicks(t *testing.T, server pageServer, s *engine.Scenario) {
 
 // wantCondition checks that a ✓ excludes the failure of another row. That of the patch does so in the first view and
 // in the comments too.
-func wantCondition(t *testing.T, page element, row shownRow, column int, excluded shownRow) {
+func wantCondition(t *testing.T, page *goquery.Selection, row shownRow, column int, excluded shownRow) {
 	t.Helper()
 	tick := row.cells[column]
 	texts := map[string]string{"the grid": tick.notes}
 	if tick.column == "Patched" {
-		texts["the first view"] = firstViewOf(page, row.name).first("td:last-child").text()
+		texts["the first view"] = textOf(firstViewOf(page, row.name).Find("td:last-child"))
 		jira, markdown := commentsOf(t, page)
 		texts["Jira"] = lineWith(jira, "| "+row.name)
 		texts["Markdown"] = lineWith(markdown, "| "+row.name)
@@ -233,7 +234,7 @@ func TestCrossOpensWithItsRowsFailureNamed(t *testing.T) {
 	link := crossOf(t, server, "hdds-17458", "OMs that diverge", "Let RocksDB decide").String()
 	page := parsePage(t, server.settledPage(t, link))
 	for _, selector := range []string{".verdict h1", ".cited"} {
-		if got := page.first(selector).text(); !strings.Contains(got, "diverge") {
+		if got := textOf(page.Find(selector)); !strings.Contains(got, "diverge") {
 			t.Errorf("%s has %q in %s, want a divergence", link, got, selector)
 		}
 	}

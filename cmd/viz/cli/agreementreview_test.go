@@ -39,7 +39,7 @@ func TestOutputsSayOnceThatNoMaintainerHasReviewedThem(t *testing.T) {
 	for _, name := range []string{"check", "about"} {
 		page := server.page(t, "/s/"+id+"/"+name)
 		jira, markdown := commentsOf(t, page)
-		outputs[name] = page.first("main").text()
+		outputs[name] = textOf(page.Find("main"))
 		outputs[name+", for Jira"] = jira
 		outputs[name+", in Markdown"] = markdown
 	}

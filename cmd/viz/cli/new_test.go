@@ -38,6 +38,21 @@ func TestNewOneFile(t *testing.T) {
 	wantParts(t, "scenario.go", string(text), "\npackage latewrite\n", `ID: "late-write", Issue: "late-write"`)
 }
 
+func TestNewModuleLeavesOutLibrariesOfTheClonesTests(t *testing.T) {
+	t.Chdir(copyModuleFiles(t))
+	mustRun(t, exitOK, "new", "--one-file", "--module", "mine", "a")
+	for file, want := range map[string]bool{"go.mod": true, "mine/go.mod": false} {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		wantParts(t, file, string(text), "github.com/spf13/cobra")
+		if got := strings.Contains(string(text), "goquery"); got != want {
+			t.Errorf("%s requires goquery: %t, want %t", file, got, want)
+		}
+	}
+}
+
 func TestNewModuleIgnoresBuilds(t *testing.T) {
 	t.Chdir(copyModuleFiles(t))
 	mustRun(t, exitOK, "new", "--one-file", "--module", "fresh", "a")

@@ -6,11 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/andybalholm/cascadia"
+	"github.com/PuerkitoBio/goquery"
 	"github.com/google/go-cmp/cmp"
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
-	"golang.org/x/net/html"
 
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/testdata/clustertest"
@@ -40,29 +39,20 @@ func firstCells(v checkView) (all []string) {
 	return all
 }
 
-func textOf(n *html.Node) (text string) {
-	for d := range n.Descendants() {
-		if d.Type == html.TextNode {
-			text += d.Data
-		}
-	}
-	return text
-}
-
 func TestMarkdownHasTheTableOfTheFirstView(t *testing.T) {
 	for _, v := range commentedViews(t) {
 		var rendered bytes.Buffer
 		if err := goldmark.New(goldmark.WithExtensions(extension.GFM)).Convert([]byte(v.Share.Markdown), &rendered); err != nil {
 			t.Fatal(err)
 		}
-		page, err := html.Parse(&rendered)
+		page, err := goquery.NewDocumentFromReader(&rendered)
 		if err != nil {
 			t.Fatal(err)
 		}
 		want := firstCells(v)
 		var got []string
-		for i, cell := range cascadia.QueryAll(page, cascadia.MustCompile("tbody td:first-child")) {
-			text := textOf(cell)
+		for i, cell := range page.Find("tbody td:first-child").EachIter() {
+			text := cell.Text()
 			if i < len(want) && strings.HasPrefix(text, want[i]) { // its condition follows
 				text = want[i]
 			}
@@ -71,8 +61,8 @@ func TestMarkdownHasTheTableOfTheFirstView(t *testing.T) {
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("the rows of %s (- on the page, + in Markdown):\n%s", v.Setup.Scenario().ID, diff)
 		}
-		for _, sign := range cascadia.QueryAll(page, cascadia.MustCompile("tbody tr:not(:has(strong)) > td:nth-child(3)")) {
-			if text := textOf(sign); !strings.HasPrefix(text, "✓") && !strings.HasPrefix(text, "✕") {
+		for _, sign := range page.Find("tbody tr:not(:has(strong)) > td:nth-child(3)").EachIter() {
+			if text := sign.Text(); !strings.HasPrefix(text, "✓") && !strings.HasPrefix(text, "✕") {
 				t.Errorf("%s has %q in the column of the patch, want a sign", v.Setup.Scenario().ID, text)
 			}
 		}

@@ -149,9 +149,17 @@ func goModFiles(path string, clone app.Module, cloneDir string) ([]newFile, erro
 	fmt.Fprintf(&b, "require %[1]s v0.0.0\n\nreplace %[1]s => %s\n\nrequire (\n", app.OwnModulePath, modfile.AutoQuote(cloneDir))
 	var lines []string
 	for _, r := range clone.File.Require {
+		if isForTests(r) {
+			continue
+		}
 		lines = append(lines, fmt.Sprintf("\t%s %s // indirect\n", r.Mod.Path, r.Mod.Version))
 	}
 	slices.Sort(lines)
 	b.WriteString(strings.Join(lines, "") + ")\n")
 	return []newFile{{"go.mod", b.String()}, {"go.sum", string(sums)}}, nil
+}
+
+// isForTests reports whether go.mod marks a library as one that only the clone's own tests import.
+func isForTests(r *modfile.Require) bool {
+	return slices.ContainsFunc(r.Syntax.Suffix, func(c modfile.Comment) bool { return c.Token == "// only for tests" })
 }

@@ -12,10 +12,10 @@ import (
 	"interleave/scenarios"
 )
 
-// TestThreads replays each preset on two threads that share a machine, as pages and searches do.
+// TestThreadsShareAMachine replays each preset on two threads that share a machine, as pages and searches do.
 // Both must see the same. ./check runs it with the race detector, which finds a model that
 // writes anywhere but to its state.
-func TestThreads(t *testing.T) {
+func TestThreadsShareAMachine(t *testing.T) {
 	for _, s := range scenarios.All() {
 		for _, p := range s.Presets {
 			setup, events, err := s.Preset(p.Name)

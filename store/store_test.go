@@ -65,7 +65,7 @@ func numbered(n int) store.Link {
 
 var year2100 = time.Date(2100, 1, 1, 0, 0, 0, 0, time.Local)
 
-func TestLinks(t *testing.T) {
+func TestShortLinks(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
 	for _, l := range []store.Link{

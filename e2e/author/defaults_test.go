@@ -61,7 +61,7 @@ func TestSpentBoundIsNoAllClear(t *testing.T) {
 	}
 }
 
-func TestSigns(t *testing.T) {
+func TestSignsOfAFirstModel(t *testing.T) {
 	only := func(show func(*node, *cluster.Card)) engine.Scenario {
 		return firstModel(func(s *spec) { s.Show = func(t turn, c *cluster.Card) { show(t.Me, c) } })
 	}
@@ -108,7 +108,7 @@ func TestSigns(t *testing.T) {
 	}
 }
 
-func TestPatchedRunConverges(t *testing.T) {
+func TestPatchedRunOfAFirstModelConverges(t *testing.T) {
 	for _, edit := range []func(*spec){func(*spec) {}, func(s *spec) {
 		s.Differs = nil
 		s.ComparesPlaces = true
@@ -116,7 +116,7 @@ func TestPatchedRunConverges(t *testing.T) {
 		f := replay(t, finishedModel(edit), "patched", wrongFlush+".x2.r2.a2").Extended
 		for n := range f.Trace.Steps {
 			for _, c := range f.Replicas().At(n).Columns {
-				if c.Sign() == "✕ diverged" { // TestSigns is the control
+				if c.Sign() == "✕ diverged" { // TestSignsOfAFirstModel is the control
 					t.Errorf("%s has diverged at step %d", c.Key, n)
 				}
 			}

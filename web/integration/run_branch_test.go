@@ -110,7 +110,7 @@ func TestRandomWalk(t *testing.T) {
 
 // A step page says what would happen if its step were left out or moved, and which steps are kept as a
 // second run.
-func TestEdits(t *testing.T) {
+func TestEditsOfAStep(t *testing.T) {
 	h := reading()
 	for _, c := range []struct{ target, says string }{
 		{"/s/hdds-17458?k=15&p=report&x=diagram", "This property is then no longer violated: “The replicas agree”. 2 events can then no longer happen."},

@@ -14,7 +14,7 @@ import (
 
 // /readyz reports a full disk before anybody tries to store something. Every write to /dev/full fails
 // as it would on a full disk.
-func TestFullDisk(t *testing.T) {
+func TestFullDiskIsNotReady(t *testing.T) {
 	h, kept, file := keeping(t, "")
 	if err := os.Symlink("/dev/full", filepath.Join(filepath.Dir(file), "interleave.probe")); err != nil {
 		t.Fatal(err)

@@ -47,7 +47,7 @@ func statusWithHeader(h http.Handler, target string, header http.Header) int {
 	return w.Code
 }
 
-func TestOtherOriginsGetOnlyPagesPicturesAndEmbeds(t *testing.T) {
+func TestLargeOtherOriginsGetOnlyPagesPicturesAndEmbeds(t *testing.T) {
 	h := serve(t, "")
 	for _, c := range []struct {
 		target       string

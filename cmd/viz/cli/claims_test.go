@@ -78,7 +78,7 @@ func TestClaimKeyOrder(t *testing.T) {
 	}
 }
 
-func TestClaimsText(t *testing.T) {
+func TestClaimsAsText(t *testing.T) {
 	out := mustRun(t, exitOK, "claims", "hdds-17458")
 	wantLines(t, out,
 		"✓ 17458-29  run, on r2",
@@ -89,8 +89,8 @@ func TestClaimsText(t *testing.T) {
 		"44 confirmed, 6 are context")
 }
 
-// TestUnmetClaim checks that an unmet claim prints both values and exits with 1.
-func TestUnmetClaim(t *testing.T) {
+// TestUnmetClaimFailsTheCommand checks that an unmet claim prints both values and exits with 1.
+func TestUnmetClaimFailsTheCommand(t *testing.T) {
 	s := *hdds17458.Scenario()
 	tested := claim.Claim{
 		ID: "17458-99", Text: "om2 deletes the bucket.", Label: claim.LabelRun,

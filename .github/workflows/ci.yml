@@ -43,7 +43,7 @@ jobs:
           path: |
             ${{ steps.go.outputs.GOCACHE }}
             ${{ steps.go.outputs.GOMODCACHE }}
-          key: ${{ matrix.parts }}-${{ steps.go.outputs.GOVERSION }}-${{ hashFiles('go.sum', 'tools.sum', 'check') }}
+          key: ${{ matrix.parts }}-${{ steps.go.outputs.GOVERSION }}-${{ hashFiles('go.sum', 'tools.sum', 'check', '.ci/run') }}
       # The container runs as root, and git and Firefox refuse folders of another user.
       - run: chown -R root . "$HOME"
       - run: bash .ci/run ${{ matrix.parts }}

@@ -27,3 +27,5 @@
 // To read the source, begin with scenario.go, setup.go, machine.go and trace.go. The package is pure: no clock,
 // randomness, goroutine, input, output or map order affects a result.
 package engine
+
+//check:race Goroutines share a machine.

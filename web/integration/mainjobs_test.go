@@ -9,6 +9,8 @@ import (
 	"testing"
 )
 
+//check:race The server searches in the background.
+
 func TestShortLink(t *testing.T) {
 	h, _, _ := keeping(t, "")
 	link := shared(t, h, "/s/hdds-17458?k=15&p=report")

@@ -10,6 +10,8 @@ import (
 	"testing"
 )
 
+//check:race The server searches in the background.
+
 // A question redirects to a run that reaches the state asked for. If there is no such run, it stays at
 // the same state and shows the answer.
 func TestAsk(t *testing.T) {

@@ -11,6 +11,8 @@ import (
 	"interleave/web"
 )
 
+//check:race The store has goroutines of its own.
+
 // A server without a working store is degraded, but still ready. A server that shuts down is not
 // ready.
 func TestReady(t *testing.T) {

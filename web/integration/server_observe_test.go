@@ -20,6 +20,8 @@ import (
 	"interleave/web"
 )
 
+//check:race Handlers count and log beside the test.
+
 // The metrics count requests, whether they came over HTTP or a socket, and the sockets and classrooms that
 // are open.
 func TestMetrics(t *testing.T) {

@@ -9,6 +9,8 @@ import (
 	"interleave/web"
 )
 
+//check:race The server searches in the background.
+
 // TestEngineSearchesOnRequest checks that the pages of a browser's engine neither wait for a search
 // nor claim one.
 func TestEngineSearchesOnRequest(t *testing.T) {

@@ -5,6 +5,8 @@ import (
 	"testing"
 )
 
+//check:race The commands read logs and search in goroutines.
+
 // TestTraceInTerminal checks that step and export take a trace in place of a scenario.
 func TestTraceInTerminal(t *testing.T) {
 	for _, c := range []struct {

@@ -11,6 +11,8 @@ import (
 	"interleave/engine/enginetest"
 )
 
+//check:race Mutants are searched on several threads.
+
 // TestMutants checks the output for a small model, and that an unexplained surviving mutant sets
 // exit code 1.
 func TestMutants(t *testing.T) {

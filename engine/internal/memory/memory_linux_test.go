@@ -9,6 +9,8 @@ import (
 	"unsafe"
 )
 
+//check:race All searches share the freed slices.
+
 // Make returns a zeroed slice of the given length. For a large slice it asks for huge pages, if the system has
 // them.
 func TestPagesAreLarge(t *testing.T) {

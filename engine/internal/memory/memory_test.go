@@ -7,6 +7,8 @@ import (
 	"testing"
 )
 
+//check:race All searches share the freed slices.
+
 // Make reuses the memory of a freed slice of the same type and size, and zeroes it first.
 func TestFreedMemory(t *testing.T) {
 	const n = 3000

@@ -16,6 +16,8 @@ import (
 	"interleave/engine/sentences"
 )
 
+//check:race Requests share the limiters of this package.
+
 // maxHosts is how many hosts a RateLimiter tracks.
 const maxHosts = 10_000
 

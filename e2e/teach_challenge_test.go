@@ -40,7 +40,7 @@ func TestNewcomer(t *testing.T) {
 		tb.press(tb.attr(`.ev[data-event="`+code+`"]`, "data-number"))
 		tb.awaits("the event "+code, func() bool { return tb.attr("#view", "data-length") != length })
 	}
-	const solved = "Solved in 8 events and 1 hint. No run is shorter. With a penalty of 2, your score is 10."
+	const solved = "Solved in 8 events and 1 hint. No run is shorter. With a penalty of 2, the score is 10."
 	says(t, tb, ".verdict", solved)
 	axe(t, tb)
 	tb.dark(true)
@@ -262,7 +262,7 @@ func TestBestScoreCountsHintsUntilSolved(t *testing.T) {
 	tb.wait(".hints")
 	openLive(tb, list+"/lesson")
 	solve()
-	says(t, tb, ".verdict", "your score is 10")
+	says(t, tb, ".verdict", "the score is 10")
 	solved := tb.location()
 	want(t, "the best score after a hint", best(), "✓ solved, your best is 10")
 

@@ -94,7 +94,7 @@ func TestChallengeJudges(t *testing.T) {
 		{answers + "?h=2", "The purge leaves a delete marker in the cache."},
 		{answers + "?e=" + solution, "Solved in 15 events. No run is shorter. All were checked."},
 		{answers + "?e=a1." + solution[3:] + "&h=1", "Solved in 15 events and 1 hint."},
-		{answers + "?e=s1." + solution + "&h=1n", "Solved in 16 events and 1 hint. The shortest has 15 events. With a penalty of 4, your score is 20."},
+		{answers + "?e=s1." + solution + "&h=1n", "Solved in 16 events and 1 hint. The shortest has 15 events. With a penalty of 4, the score is 20."},
 		{answers + "?h=n", "“Nobody can” is wrong. A counterexample exists. 0 events so far."},
 		{answers + "?e=a1.a1.a1.a1.a2.a2.a2.a2&h=n", "“Nobody can” is wrong. The goal is out of reach"},
 		{waits + "?h=3n", "Right: nobody can. You took 3 hints. All interleavings"},

@@ -88,7 +88,7 @@ func (c *Challenge) solvedMessage() string {
 func (c *Challenge) bestScoreMessage() string {
 	extra := ""
 	if c.Cost > 0 {
-		extra = fmt.Sprintf(" With a penalty of %d, your score is %d.", c.Cost, c.Total())
+		extra = fmt.Sprintf(" With a penalty of %d, the score is %d.", c.Cost, c.Total())
 	}
 	switch {
 	case places.IsUnscored(c.Posed):

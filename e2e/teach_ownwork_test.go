@@ -139,6 +139,7 @@ func TestAnswersOutlastTheTab(t *testing.T) {
 	turnTo(first, "is-back")
 
 	second := first.newSibling()
+	openLive(second, common(t)+bookmarkedChapter+"?answer=oldevicted") // somebody else's grid
 	openLive(second, common(t)+"/s/hdds-17458/walk/is-back")
 	turnTo(second, "timing")
 	want(t, "whether another tab has the grid", second.exists(begunGrid), true)

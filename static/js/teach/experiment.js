@@ -11,6 +11,7 @@ const grid = () => document.getElementById("experiment");
 
 /** The address with the answer that the page shows, or "". */
 let shownAnswer = "";
+let isFirstPage = true;
 
 /**
  * Remembers how far the reader is in the chapter that the page shows. Call it for each page. Outside a class, an answer is
@@ -22,7 +23,9 @@ export function rememberProgress() {
   const before = shownAnswer;
   const isUntouched = resume === (startAddress() || pathOf(resume));
   shownAnswer = isUntouched ? "" : resume;
-  if (shownAnswer && shownAnswer !== before) keepAnswer(shownAnswer);
+  const yieldsToKept = isFirstPage && !inRoom && keptAnswer(resume) !== ""; // a link may have somebody else's answer
+  isFirstPage = false;
+  if (shownAnswer && shownAnswer !== before && !yieldsToKept) keepAnswer(shownAnswer);
   if (resume && isUntouched && (inRoom || pathOf(before) === pathOf(resume))) forgetAnswer(resume);
   offerStartAgain();
 }

@@ -119,7 +119,8 @@ func checkSlide(t *testing.T, tb *tab) {
 }
 
 // checkChapterSlides presents some chapters with a remote, and checks each slide, before and after its answer.
-func checkChapterSlides(t *testing.T, chapters []address.Chapter) {
+// The diagrams of the chapters in forClass must also be legible from the last row.
+func checkChapterSlides(t *testing.T, chapters, forClass []address.Chapter) {
 	const slide = `[location.href, document.documentElement.dataset.slide, document.querySelector("#elsewhere")?.open].join()`
 	const smallestType = `Math.min(99, ...[...document.querySelectorAll(".mid .stage :not(.sr, .sent, .sr *, .sent *, .bugs *)")]
 		.filter((e) => e.checkVisibility() && [...e.childNodes].some((n) => n.data?.trim()))
@@ -138,7 +139,7 @@ func checkChapterSlides(t *testing.T, chapters []address.Chapter) {
 			tb.wait("html[data-present]:not([data-busy]) #view:not([data-way])")
 			checkSlide(t, tb)
 			want(t, "the faults of the diagram of "+tb.location(), eval[string](tb, diagramFaults), "")
-			if size := eval[float64](tb, smallestType); size < 15.95 && slices.Contains(tickets, chapter.Scenario.ID) {
+			if size := eval[float64](tb, smallestType); size < 15.95 && slices.Contains(forClass, chapter) {
 				t.Errorf("the diagram of %s has text of %.1f px, want 16", tb.location(), size)
 			}
 			if !tb.exists("[aria-keyshortcuts~=n]") {
@@ -166,7 +167,8 @@ func lectureChapters(t *testing.T) (chapters []address.Chapter) {
 
 func TestLectureSlides(t *testing.T) {
 	t.Parallel()
-	checkChapterSlides(t, lectureChapters(t))
+	chapters := lectureChapters(t)
+	checkChapterSlides(t, chapters, chapters)
 }
 
 // TestRunAndNotesAreSlides presents the failure of each report: on Run, and with a note.

@@ -3,6 +3,7 @@
 package e2e_test
 
 import (
+	"slices"
 	"testing"
 
 	"interleave/e2e/sweep"
@@ -58,11 +59,15 @@ func TestLargeWalkthroughSlides(t *testing.T) {
 	t.Parallel()
 	for _, part := range walkthrough.Course(scenarios.All()) {
 		t.Run(part.First.Scenario.ID+"/"+part.First.Name, func(t *testing.T) {
-			var chapters []address.Chapter
+			var chapters, forClass []address.Chapter
 			for _, about := range part.Abouts {
-				chapters = append(chapters, address.Chapter{Scenario: part.First.Scenario, Name: about.Name})
+				chapter := address.Chapter{Scenario: part.First.Scenario, Name: about.Name}
+				chapters = append(chapters, chapter)
+				if slices.Contains(tickets, chapter.Scenario.ID) && !about.Maintainers {
+					forClass = append(forClass, chapter)
+				}
 			}
-			checkChapterSlides(t, chapters)
+			checkChapterSlides(t, chapters, forClass)
 		})
 	}
 }

@@ -6,9 +6,14 @@ import (
 	"runtime"
 	"slices"
 	"testing"
+
+	"interleave/e2e/isolate"
 )
 
 func TestTerminalStreamsLargeExport(t *testing.T) {
+	if !isolate.InOwnProcess(t) {
+		return
+	}
 	r := throughTerminal(t, fleetLog())("itf")
 	if r.refusal != "" || r.size < 300e6 {
 		t.Fatalf("the export has %d bytes and the error %q, want over 300 MB", r.size, r.refusal)

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"interleave/e2e/isolate"
 	"interleave/engine"
 	"interleave/scenarios"
 	"interleave/web"
@@ -16,7 +17,7 @@ import (
 // TestFirstStartPageIsCheap limits the work for a newcomer's first page. Later requests hide it,
 // since the runs are replayed once.
 func TestFirstStartPageIsCheap(t *testing.T) {
-	if !alone(t) {
+	if !isolate.InOwnProcess(t) {
 		return
 	}
 	const maxMegabytes = 60

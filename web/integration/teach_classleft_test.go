@@ -2,8 +2,6 @@
 
 package integration
 
-//lint:file-ignore SA1019 the module that web/internal/live uses, and says why
-
 import (
 	"fmt"
 	"net/http"
@@ -19,8 +17,11 @@ import (
 
 	"nhooyr.io/websocket"
 
+	"interleave/e2e/isolate"
 	"interleave/web/internal/classroom"
 )
+
+//lint:file-ignore SA1019 the module that web/internal/live uses, and says why
 
 // held is what a process has at a moment.
 type held struct{ goroutines, files, heap int }
@@ -54,7 +55,7 @@ func serverGoroutines() (n int) {
 // Visitors who join a classroom and leave, or who ask for unknown classrooms, leak no goroutines, files or
 // memory. Nothing is written to the store for them.
 func TestClassroomLeft(t *testing.T) {
-	if !alone(t) {
+	if !isolate.InOwnProcess(t) {
 		return
 	}
 	h, _, file := keeping(t, "")

@@ -3,7 +3,7 @@ import { findBookmark, leadToBookmark } from "./teach/bookmark.js";
 
 // The browser's Back may restore the page without running its scripts again.
 addEventListener("pageshow", () => {
-  for (const lecture of document.querySelectorAll("#to-lecture")) leadToBookmark(lecture);
+  for (const lecture of document.querySelectorAll("a[data-lecture]")) leadToBookmark(lecture);
   for (const old of document.querySelectorAll(".resume")) old.remove();
   for (const lesson of document.querySelectorAll("#lessons .item")) {
     const left = findBookmark(lesson.getAttribute("href") ?? "");

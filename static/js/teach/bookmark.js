@@ -25,9 +25,8 @@ const lectureKey = `viz.lecture.${inRoom ? location.pathname : ""}`;
  */
 function findLecture(walkthrough) {
   const link = recall(lectureKey, "sessionStorage");
-  const [report, chapter] = pathOf(walkthrough).split("/walk/");
-  const isOfWalkthrough = chapter && !chapter.includes("/"); // a link to a lecture has a bookmark of its own
-  return isOfWalkthrough && link?.startsWith(`${report}/walk/`) ? link : undefined;
+  const [report, chapter] = walkthrough.split("/walk/");
+  return chapter && link?.startsWith(`${report}/walk/`) ? link : undefined;
 }
 
 /**
@@ -65,7 +64,8 @@ export function updateBookmark(moves = !inRoom) {
  */
 export function leadToBookmark(section) {
   const plain = section.getAttribute("data-plain-link") ?? section.getAttribute("href") ?? "";
-  const link = findLecture(plain) ?? findBookmark(plain)?.link;
+  const isToLecture = section.hasAttribute("data-lecture"); // this tab may be in another lecture on the same report
+  const link = (isToLecture ? undefined : findLecture(plain)) ?? findBookmark(plain)?.link;
   if (!link) return;
   const query = [link, plain].flatMap((url) => url.split("?").slice(1)).join("&");
   section.setAttribute("data-plain-link", plain);

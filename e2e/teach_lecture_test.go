@@ -14,7 +14,7 @@ func TestLectureInAClass(t *testing.T) {
 	t.Parallel()
 	const vote = "#ask li:first-child .choice"
 	base, stop, again := mortal(t)
-	teacher, classroom := startClass(t, base+"/s/hdds-17458/walk/diverge/summary")
+	teacher, classroom := startClass(t, base+"/s/hdds-17579/walk/diverge/in-short")
 	voter := joinClass(t, classroom)
 	other := joinClass(t, classroom)
 	for _, tb := range []*tab{teacher, voter, other} {
@@ -29,9 +29,12 @@ func TestLectureInAClass(t *testing.T) {
 	}
 
 	teacher.press(kb.PageDown)
-	voter.wait(`#view[data-chapter="not-found"] .new-bug`)
-	want(t, "the marked entry of the teacher's menu", teacher.attr(`#course [aria-current=true]`, "href"), "/s/hdds-17458/walk/diverge/opening")
-	teacher.press(kb.PageDown)
+	voter.wait(`#view[data-chapter="missing-piece"] .new-bug`)
+	want(t, "the marked entry of the teacher's menu", teacher.attr(`#course [aria-current=true]`, "href"), "/s/hdds-16810/walk/diverge/missing-piece")
+	for _, slide := range []string{"#move", "#outcome", "#ask"} {
+		teacher.press(kb.PageDown)
+		teacher.wait(slide)
+	}
 	voter.click(vote)
 	awaitText(teacher, "#present-now", "1 of 2 have voted")
 	voter.open(base + "/help")
@@ -51,4 +54,21 @@ func TestLectureInAClass(t *testing.T) {
 	other.wait("#outcome")
 	openLive(voter, classroom)
 	awaitText(voter, "#along", "Your vote was not counted")
+}
+
+// A class predicts what the patch does. Its votes outlast the teacher's first switch, which is not enough.
+func TestClassPredictsThePatch(t *testing.T) {
+	t.Parallel()
+	teacher, classroom := startClass(t, common(t)+"/s/hdds-16810/walk/diverge/patch")
+	student := joinClass(t, classroom)
+	student.click("#ask li:nth-child(2) .choice")
+	awaitText(teacher, "#present-now", "1 of 1 has voted")
+
+	teacher.click("#flip-d3")
+	student.wait("#outcome.x")
+	want(t, "whether one switch ends the vote", student.exists("#vote-result"), false)
+
+	teacher.click("#flip-d2")
+	student.wait("#vote-result")
+	says(t, student, "#outcome", "Right.")
 }

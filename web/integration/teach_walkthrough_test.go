@@ -47,7 +47,7 @@ func TestWalkthroughAnswers(t *testing.T) {
 		{w + "/decides?answer=5653", 200, "No. The answer is:"},
 		{w + "/decides?answer=shown", 200, "The answer is:"},
 		{w + "/decides?answer=0000", 200, "The question has changed"},
-		{w + "/decides?k=11", 200, "om2 still has the delete marker"},
+		{w + "/decides?k=11", 200, "Watch what happens."},
 		{w + "/decides?k=10", 302, w + "/decides"},
 		{w + "/decides?k=14", 302, w + "/decides"},
 		{w + "/decides?k=x", 400, "k is the number of a step"},

@@ -22,7 +22,10 @@ export const isNarrow = () => !isSlide() && matchMedia("(max-width: 1099px)").ma
  * Converts a measured rectangle to the pixels of a style.
  * @param {DOMRect} rect
  */
-export function unscale({ x, y, width, height }) {
+export function unscale(rect) {
   const scale = slideScale();
-  return new DOMRect(x / scale, y / scale, width / scale, height / scale);
+  if (scale === 1) return rect;
+  // Layout has steps of 1/64 px. Without rounding, the window's size would choose between two equally short arrows.
+  const lengths = [rect.x, rect.y, rect.width, rect.height];
+  return new DOMRect(...lengths.map((length) => Math.round((64 * length) / scale) / 64));
 }

@@ -51,7 +51,7 @@ func testNothingJumps(t *testing.T, p sweep.Portion) {
 				}
 			}
 			random := enginetest.RandomRun(s, rand.New(rand.NewPCG(7, 6)))
-			for _, start := range sweep.Cases(p, []string{report, random.At(0).String()}) {
+			for _, start := range sweep.Cases(p, []string{report, random.AtStep(0).String()}) {
 				for _, size := range [][2]int{{1366, 650}, {390, 844}} {
 					tb.size(size[0], size[1])
 					openLive(tb, base+start)

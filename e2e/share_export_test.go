@@ -87,7 +87,7 @@ func TestMermaid(t *testing.T) {
 		trace := engine.Replay(setup.Machine(), events)
 		var sent []string
 		for n := range trace.Steps {
-			for _, p := range trace.Passages(n) {
+			for _, p := range trace.MessageEvents(n) {
 				sent = append(sent, titled(id, p.From)+" "+titled(id, p.To)+" "+p.Label)
 			}
 		}

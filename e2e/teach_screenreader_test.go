@@ -63,7 +63,7 @@ func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scena
 		inSight(t, tb, fmt.Sprintf("%s-%02d", s.ID, c.N))
 		if rival := c.Move.Rival(); rival != nil {
 			tb.click("#rival")
-			tb.wait(fmt.Sprintf(`#view[data-step="%d"] #undo-turn`, rival.At.Step))
+			tb.wait(fmt.Sprintf(`#view[data-step="%d"] #undo-turn`, rival.Address.Step))
 			announced(t, tb)
 			inSight(t, tb, fmt.Sprintf("%s-%02d-rival", s.ID, c.N))
 			tb.click("#undo-turn")

@@ -286,7 +286,7 @@ func auditDraft(m Machine) {
 	const maxStates = 2000
 	c, ok := m.(interface{ searchFirstStates(int) statespace.Space })
 	if ok {
-		_ = Contain(func() {
+		_ = CatchPanic(func() {
 			space := c.searchFirstStates(maxStates)
 			_ = Audit(space)
 			space.Free()

@@ -58,8 +58,8 @@ func (c Challenge) Button(code string) int {
 // of components. Otherwise it is to find a schedule that violates a property.
 func (c Challenge) Mends() bool { return c.Events != "" }
 
-// Posed is a challenge with its setup and events parsed.
-type Posed struct {
+// ParsedChallenge is a challenge with its setup and events parsed.
+type ParsedChallenge struct {
 	Challenge
 	Setup  Setup
 	Events Schedule // the schedule to make harmless, if [Challenge.Mends], or else the events of Start
@@ -68,21 +68,21 @@ type Posed struct {
 
 // Challenge returns the challenge with the given name, and whether it exists. The name may be
 // [FirstTaskName].
-func (s *Scenario) Challenge(name string) (Posed, bool) {
+func (s *Scenario) Challenge(name string) (ParsedChallenge, bool) {
 	p, ok := s.ready.challenges[name]
 	return p, ok
 }
 
 // parseChallenges parses s.Challenges and returns them by name. One that does not parse is an error,
 // except in a draft, which removes it from s.Challenges and adds a warning.
-func (s *Scenario) parseChallenges() (map[string]Posed, error) {
-	all := map[string]Posed{}
+func (s *Scenario) parseChallenges() (map[string]ParsedChallenge, error) {
+	all := map[string]ParsedChallenge{}
 	var kept []Challenge
 	for _, c := range s.Challenges {
 		switch parsed, err := s.parseRun(c.Setup, cmp.Or(c.Events, c.Start)); {
 		case err == nil:
 			kept = append(kept, c)
-			all[c.Name] = Posed{c, parsed.setup, parsed.schedule, len(kept)}
+			all[c.Name] = ParsedChallenge{c, parsed.setup, parsed.schedule, len(kept)}
 		case s.Draft:
 			s.warnOfDroppedRun("challenge "+c.Name, err)
 		default:

@@ -43,16 +43,16 @@ func Fair(events []EventInfo) []int {
 	return fair
 }
 
-// Ended returns t with its final verdicts, assuming that no event is ever added. If [Trace.Finish]
-// finds that the run is over, each eventually-property that was not met becomes [Broken] at the last
-// step. Otherwise the verdicts stay as they are. Ended does not modify t.
-func (t Trace) Ended() Trace {
-	verdicts := slices.Clone(t.Steps[t.Len()].Verdicts)
+// Finalized returns t with its final verdicts, assuming that no event is ever added. If [Trace.Finish]
+// finds that the run is over, each eventually-property that was not met becomes [Violated] at the last
+// step. Otherwise the verdicts stay as they are. Finalized does not modify t.
+func (t Trace) Finalized() Trace {
+	verdicts := slices.Clone(t.Steps[t.Len()].Properties)
 	var finish Finish
 	var first, last int
 	violated := false
 	for i, v := range verdicts {
-		if v.Kind != KindEventually || v.Outcome == Broken || v.Reason == "" {
+		if v.Kind != KindEventually || v.Result == Violated || v.Reason == "" {
 			continue
 		}
 		since := t.propertyFailingSince(i)
@@ -72,13 +72,13 @@ func (t Trace) Ended() Trace {
 		if !whole {
 			reason += ". " + finish.Says(first, last)
 		}
-		verdicts[i].Outcome = Broken
+		verdicts[i].Result = Violated
 		verdicts[i].Reason = reason
 		violated = true
 	}
 	if violated {
 		t.Steps = slices.Clone(t.Steps)
-		t.Steps[t.Len()].Verdicts = verdicts
+		t.Steps[t.Len()].Properties = verdicts
 	}
 	return t
 }
@@ -87,7 +87,7 @@ func (t Trace) Ended() Trace {
 // property must fail at the last step.
 func (t Trace) propertyFailingSince(property int) int {
 	n := t.Len()
-	for n > 0 && t.Steps[n-1].Verdicts[property].Reason != "" {
+	for n > 0 && t.Steps[n-1].Properties[property].Reason != "" {
 		n--
 	}
 	return n

@@ -11,7 +11,7 @@ const FirstTaskName = "try-it-yourself"
 
 // addFirstTask adds the scenario's first task to the parsed challenges, unless a challenge already has its
 // name.
-func (s *Scenario) addFirstTask(all map[string]Posed) error {
+func (s *Scenario) addFirstTask(all map[string]ParsedChallenge) error {
 	c := s.FirstTask
 	if c.Goal == "" {
 		c = s.taskOfGoal()
@@ -22,7 +22,7 @@ func (s *Scenario) addFirstTask(all map[string]Posed) error {
 	c.Name = FirstTaskName
 	switch parsed, err := s.parseRun(c.Setup, c.Start); {
 	case err == nil:
-		all[c.Name] = Posed{Challenge: c, Setup: parsed.setup, Events: parsed.schedule}
+		all[c.Name] = ParsedChallenge{Challenge: c, Setup: parsed.setup, Events: parsed.schedule}
 	case s.Draft:
 		s.warnOfDroppedRun("first task", err)
 	default:

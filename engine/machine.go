@@ -14,8 +14,8 @@ import (
 // pointer: == is equality of states, and a copy shares nothing.
 type State any
 
-// Choice is an event in a given state, with the reason if it cannot happen there.
-type Choice struct {
+// CandidateEvent is an event in a given state, with the reason if it cannot happen there.
+type CandidateEvent struct {
 	Event  EventInfo
 	Words  Words  // the event, described with the current values
 	Reason string // empty when the event can happen
@@ -44,7 +44,7 @@ type Machine interface {
 	// Find returns the number of an event by its code or its long name.
 	Find(name string) (int, bool)
 	// Choices returns the events that exist in this setup, in declaration order.
-	Choices(State) []Choice
+	Choices(State) []CandidateEvent
 	// Words describes an event, using the values of the state before it.
 	Words(s State, event int) Words
 	// Step applies an event. If the event cannot happen, it returns the same state and the reason.
@@ -294,18 +294,18 @@ func (c *compiled[S]) Find(name string) (int, bool) {
 	return i, ok
 }
 
-func (c *compiled[S]) Choices(state State) []Choice {
+func (c *compiled[S]) Choices(state State) []CandidateEvent {
 	s := state.(S)
-	choices := make([]Choice, 0, countExisting(c.events))
+	candidates := make([]CandidateEvent, 0, countExisting(c.events))
 	var i int
 	defer repanicWithName(func() string { return c.wordsFuncName(i) })
 	for n := range c.events {
 		i = n
 		if c.events[i].Absent == "" {
-			choices = append(choices, Choice{Event: c.events[i], Words: c.eventWords(&s, i), Reason: c.blockedReason(&s, i)})
+			candidates = append(candidates, CandidateEvent{Event: c.events[i], Words: c.eventWords(&s, i), Reason: c.blockedReason(&s, i)})
 		}
 	}
-	return choices
+	return candidates
 }
 
 // countExisting returns how many of the events exist in their setup.

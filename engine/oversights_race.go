@@ -14,15 +14,15 @@ func (s *Scenario) raceOversights() []string {
 		return nil
 	}
 	parsed := s.ready.presets[report.Name]
-	run := Replay(parsed.setup.Machine(), parsed.schedule).Ended()
+	run := Replay(parsed.setup.Machine(), parsed.schedule).Finalized()
 	failure := slices.IndexFunc(run.Steps, func(step Step) bool {
-		return slices.ContainsFunc(step.Verdicts, func(v PropertyStatus) bool { return v.Property == report.Headline && v.Defect() })
+		return slices.ContainsFunc(step.Properties, func(v PropertyStatus) bool { return v.Property == report.Headline && v.IsRequiredViolation() })
 	})
 	if failure <= 0 {
 		return nil
 	}
 	var race Race
-	if f := Contain(func() {
+	if f := CatchPanic(func() {
 		defer repanicWithName(func() string { return "Scenario.Race" })
 		race = s.Race(Moment{Trace: run, Step: failure, Rule: report.Headline, Harm: failure, Acts: -1})
 	}); f != nil {

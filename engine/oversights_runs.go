@@ -26,13 +26,13 @@ func (s *Scenario) runOversights(machines []Machine) []string {
 	}
 	for _, p := range s.Presets {
 		run := s.ready.presets[p.Name]
-		_ = Contain(func() { in.inspect(Replay(run.setup.Machine(), run.schedule).Ended()) })
+		_ = CatchPanic(func() { in.inspect(Replay(run.setup.Machine(), run.schedule).Finalized()) })
 	}
 	for _, m := range machines {
-		_ = Contain(func() { in.inspect(Replay(m, variedSchedule(m))) })
+		_ = CatchPanic(func() { in.inspect(Replay(m, variedSchedule(m))) })
 	}
 	if s.Ending != nil {
-		_ = Contain(func() { // package analysis reports a panic
+		_ = CatchPanic(func() { // package analysis reports a panic
 			for _, r := range s.Ending(s.Default()).Rules {
 				in.checkName("Ending.Rules", "property", r.Name, in.properties)
 			}
@@ -53,8 +53,8 @@ func (s *Scenario) propertyNames() (names []string) {
 		}
 	}
 	for _, setup := range setups {
-		_ = Contain(func() { // a search of that setup reports a panic
-			for _, v := range Replay(setup.Machine(), nil).Steps[0].Verdicts {
+		_ = CatchPanic(func() { // a search of that setup reports a panic
+			for _, v := range Replay(setup.Machine(), nil).Steps[0].Properties {
 				names = appendNew(names, v.Property)
 			}
 		})
@@ -95,7 +95,7 @@ func (in *runInspector) note(subject, format string, args ...any) {
 
 // try runs call, and records a message if it panics.
 func (in *runInspector) try(call func()) {
-	if f := Contain(call); f != nil {
+	if f := CatchPanic(call); f != nil {
 		in.note(fmt.Sprint(f.Cause), "%s", describePanic(f))
 	}
 }
@@ -108,12 +108,12 @@ func (in *runInspector) checkName(user, kind, name string, known []string) {
 
 func (in *runInspector) inspect(run Trace) {
 	for n, step := range run.Steps {
-		in.try(func() { in.inspectCells(run.View(n), step.Verdicts) })
+		in.try(func() { in.inspectCells(run.View(n), step.Properties) })
 		in.try(func() { in.inspectScene(run, n) })
 		in.try(func() { run.KeyEvent(n) })
 		in.try(func() { run.RaceWindow(n) })
 		in.try(func() { in.inspectReason("Differs", run.ReplicaDifference(n)) })
-		for _, v := range step.Verdicts {
+		for _, v := range step.Properties {
 			in.inspectReason("the property "+v.Property, v.Reason)
 		}
 		if n > 0 {

@@ -30,7 +30,7 @@ func TestPanels(t *testing.T) {
 				for steps := range 40 {
 					want := whole.View(at, nil)
 					if got := m.View(at, nil); !reflect.DeepEqual(want, got) {
-						t.Fatalf("%s, after %d steps (- all of the state, + what the panels read):\n%s", setup.Words(), steps, cmp.Diff(want, got))
+						t.Fatalf("%s, after %d steps (- all of the state, + what the panels read):\n%s", setup.Label(), steps, cmp.Diff(want, got))
 					}
 					_, next := engine.Probes(m, at)
 					if len(next) == 0 {

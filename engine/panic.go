@@ -20,8 +20,8 @@ type Panic struct {
 	Stack    []byte
 }
 
-// Failed converts the result of recover to a Failure. It returns nil for nil.
-func Failed(cause any) *Panic {
+// PanicFrom converts the result of recover to a Failure. It returns nil for nil.
+func PanicFrom(cause any) *Panic {
 	if cause == nil {
 		return nil
 	}
@@ -31,9 +31,9 @@ func Failed(cause any) *Panic {
 	return &Panic{Cause: cause, Stack: debug.Stack(), Number: -1}
 }
 
-// Contain calls a function and returns its panic as a Failure, or nil if it does not panic.
-func Contain(call func()) (f *Panic) {
-	defer func() { f = Failed(recover()) }()
+// CatchPanic calls a function and returns its panic as a Failure, or nil if it does not panic.
+func CatchPanic(call func()) (f *Panic) {
+	defer func() { f = PanicFrom(recover()) }()
 	call()
 	return nil
 }
@@ -107,7 +107,7 @@ func repanicWithName(what func() string) {
 	if cause == nil {
 		return
 	}
-	f := Failed(cause)
+	f := PanicFrom(cause)
 	if f.What == "" {
 		f.What = what()
 	}
@@ -121,7 +121,7 @@ func repanicWithEvents(codes func() []string) {
 	if cause == nil {
 		return
 	}
-	f := Failed(cause)
+	f := PanicFrom(cause)
 	if f.What != "" && !f.Known {
 		f.Codes = codes()
 		f.Known = true

@@ -23,7 +23,7 @@ type preparedData struct {
 
 	draftDefaults []string // see [Scenario.DraftDefaults]
 
-	challenges map[string]Posed
+	challenges map[string]ParsedChallenge
 	isListed   bool // the declared setups are valid, so "viz list" can print them
 	auditCache auditCache
 	writers    func() map[string]bool // the components for which HasLog is true; computed on first use
@@ -144,7 +144,7 @@ func (s *Scenario) prepare() error {
 		r.positions[sw.Key] = i
 	}
 	var m Machine
-	if f := Contain(func() { m = s.Default().Machine() }); f != nil {
+	if f := CatchPanic(func() { m = s.Default().Machine() }); f != nil {
 		return errors.Join(f.In(s.ID), s.parseSetups())
 	}
 	if err := s.checkInitialState(m); err != nil {
@@ -205,7 +205,7 @@ func (s *Scenario) checkInitialState(m Machine) error {
 		return errors.Join(errs...)
 	}
 	var v View
-	if f := Contain(func() {
+	if f := CatchPanic(func() {
 		t := Replay(m, nil)
 		t.Choices(0)
 		v = t.View(0)

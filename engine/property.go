@@ -52,14 +52,14 @@ func Reachable[S comparable](name, title string, fails func(*S) Reason) Property
 	return Property[S]{Name: name, Title: title, Kind: KindReachable, Fails: fails}
 }
 
-// An Outcome is the result of checking a property, such as [Holds] or [Broken].
+// An Outcome is the result of checking a property, such as [Holds] or [Violated].
 type Outcome string
 
-// The outcomes. In a replay, an eventually-property is Unknown unless [Trace.Ended] finds it
-// Broken. A reachable-property is NotReached until a step meets it.
+// The outcomes. In a replay, an eventually-property is Unknown unless [Trace.Finalized] finds it
+// Violated. A reachable-property is NotReached until a step meets it.
 const (
 	Holds      Outcome = "holds"
-	Broken     Outcome = "broken" // the property is violated
+	Violated   Outcome = "broken" // the property is violated
 	Reached    Outcome = "reached"
 	NotReached Outcome = "not-reached"
 	Unknown    Outcome = "unknown"
@@ -71,7 +71,7 @@ type PropertyStatus struct {
 	Title    string
 	Kind     Kind
 	Again    bool // an eventually-property must hold again and again
-	Outcome  Outcome
+	Result   Outcome
 	Reason   string   // what is wrong, in words; empty if the property holds or was reached
 	Never    string   // for a failing eventually-property, what never happens if the run is over
 	Cells    []string // keys of the cells that show what is wrong; empty if it holds
@@ -80,9 +80,9 @@ type PropertyStatus struct {
 	Inapplicable string // why it cannot fail in this setup; Title then says so too
 }
 
-// Defect reports whether the property is violated although it is required in this setup. That may be a
+// IsRequiredViolation reports whether the property is violated although it is required in this setup. That may be a
 // failure, or only a latent defect.
-func (s PropertyStatus) Defect() bool { return s.Outcome == Broken && !s.Optional }
+func (s PropertyStatus) IsRequiredViolation() bool { return s.Result == Violated && !s.Optional }
 
 func (p Property[S]) evaluate(s *S, names Names) PropertyStatus {
 	v := PropertyStatus{
@@ -101,15 +101,15 @@ func (p Property[S]) evaluate(s *S, names Names) PropertyStatus {
 	v.Cells = r.Cells(names)
 	switch {
 	case p.Kind == KindAlways && r.Well():
-		v.Outcome = Holds
+		v.Result = Holds
 	case p.Kind == KindAlways:
-		v.Outcome = Broken
+		v.Result = Violated
 	case p.Kind == KindReachable && r.Well():
-		v.Outcome = Reached
+		v.Result = Reached
 	case p.Kind == KindReachable:
-		v.Outcome = NotReached
+		v.Result = NotReached
 	default:
-		v.Outcome = Unknown
+		v.Result = Unknown
 		v.Never = r.Never(names)
 	}
 	return v
@@ -117,7 +117,7 @@ func (p Property[S]) evaluate(s *S, names Names) PropertyStatus {
 
 // Word returns the outcome as a sentence says it. JSON and stored results have the outcome itself.
 func (o Outcome) Word() string {
-	if o == Broken {
+	if o == Violated {
 		return "violated"
 	}
 	return string(o)

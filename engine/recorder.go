@@ -54,7 +54,7 @@ type Effects struct {
 	// Actor is the component that took the step, if the event alone does not tell.
 	Actor string
 	// Transits are the messages that enter or leave a network in this step. A model whose messages
-	// arrive in the step that sends them has none. [Trace.Passages] lists both kinds.
+	// arrive in the step that sends them has none. [Trace.MessageEvents] lists both kinds.
 	Transits []Transit
 	// Calls are the executions of the functions in [Scenario.Diffs].
 	Calls []*Call

@@ -30,8 +30,8 @@ func (t Trace) drawScene(n int, asked func(property string)) (scene.Scene, bool)
 	if n > 0 && t.Steps[n].Happened() {
 		context.Event = string(t.Event(n).Event)
 	}
-	for _, v := range t.Steps[n].Verdicts {
-		if v.Defect() {
+	for _, v := range t.Steps[n].Properties {
+		if v.IsRequiredViolation() {
 			context.Broken = append(context.Broken, v.Property)
 		}
 	}

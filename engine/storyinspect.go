@@ -73,7 +73,7 @@ func describeRowDifference(panels []Panel, row Row) string {
 // printVerdicts returns the output of the story command "verdict": a line such as "agreement holds"
 // for each property that matches one of patterns, or for all if there are no patterns.
 func (r *storyRunner) printVerdicts(patterns []string) ([]string, error) {
-	verdicts := r.trace.Steps[r.trace.Len()].Verdicts
+	verdicts := r.trace.Steps[r.trace.Len()].Properties
 	return r.matchingLines("property", patterns, len(verdicts), func(i int) (string, string) {
 		return verdicts[i].Property, verdicts[i].formatLine()
 	})
@@ -175,7 +175,7 @@ func (r *storyRunner) printBlocked(args []string) ([]string, error) {
 	if len(args) > 1 {
 		return nil, fmt.Errorf("blocked takes one component")
 	}
-	isOther := func(c Choice) bool { return len(args) > 0 && c.Event.Component != args[0] }
+	isOther := func(c CandidateEvent) bool { return len(args) > 0 && c.Event.Component != args[0] }
 	can, cannot := r.trace.Next(r.trace.Len())
 	can = slices.DeleteFunc(can, isOther)
 	cannot = slices.DeleteFunc(cannot, isOther)

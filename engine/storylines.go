@@ -58,16 +58,16 @@ func (t Turned) String() string { return t.sign + " " + t.Property + t.says }
 // the start.
 func (t Trace) Turned(n int) []Turned {
 	var all []Turned
-	for i, v := range t.Steps[n].Verdicts {
+	for i, v := range t.Steps[n].Properties {
 		was := Holds
 		if n > 0 {
-			was = t.Steps[n-1].Verdicts[i].Outcome
+			was = t.Steps[n-1].Properties[i].Result
 		}
 		r := Turned{sign: "✓", Property: v.Property}
 		switch {
-		case v.Outcome == was, v.Outcome == Unknown, n == 0 && v.Outcome != Broken:
+		case v.Result == was, v.Result == Unknown, n == 0 && v.Result != Violated:
 			continue
-		case v.Outcome == Broken:
+		case v.Result == Violated:
 			r.sign = "✕"
 			r.says = ": " + v.Reason
 			r.Optional = v.Optional
@@ -75,11 +75,11 @@ func (t Trace) Turned(n int) []Turned {
 			if v.Optional {
 				r.sign = "○"
 			}
-		case v.Outcome == Reached && v.Optional: // a mere landmark, such as the dead end of a graph
+		case v.Result == Reached && v.Optional: // a mere landmark, such as the dead end of a graph
 			r.sign = "·"
 			r.IsProblem = true
 			r.says = " reached"
-		case v.Outcome == Reached:
+		case v.Result == Reached:
 			r.says = " reached"
 		default:
 			r.says = " holds again"
@@ -102,7 +102,7 @@ func (s *Scenario) Details(t Trace, n int) []string {
 		}
 		lines = append(lines, fmt.Sprintf("%s %s %s", c.Mark(), c.Key, value))
 	}
-	for _, p := range t.Passages(n) {
+	for _, p := range t.MessageEvents(n) {
 		lines = append(lines, s.PassageLine(p))
 	}
 	for _, l := range t.Steps[n].Effects.Log {
@@ -177,12 +177,12 @@ func valueOrAbsent(value string) string {
 // another setup.
 func (t Trace) finalVerdictLines(before Trace) []string {
 	was := map[string]Outcome{}
-	for _, v := range before.Steps[t.Len()].Verdicts {
-		was[v.Property] = v.Outcome
+	for _, v := range before.Steps[t.Len()].Properties {
+		was[v.Property] = v.Result
 	}
 	var lines []string
-	for _, v := range t.Steps[t.Len()].Verdicts {
-		if v.Outcome == Broken || was[v.Property] == Broken {
+	for _, v := range t.Steps[t.Len()].Properties {
+		if v.Result == Violated || was[v.Property] == Violated {
 			lines = append(lines, v.formatLine())
 		}
 	}
@@ -191,7 +191,7 @@ func (t Trace) finalVerdictLines(before Trace) []string {
 
 // formatLine returns text such as "agreement holds", or "agreement violated: " and the reason.
 func (s PropertyStatus) formatLine() string {
-	line := fmt.Sprintf("%s %s", s.Property, s.Outcome.Word())
+	line := fmt.Sprintf("%s %s", s.Property, s.Result.Word())
 	if s.Reason != "" {
 		line += ": " + s.Reason
 	}

@@ -9,12 +9,12 @@ type Trace struct {
 
 // Step is one state of a trace and the event that led to it.
 type Step struct {
-	Event    int    // number of the event in Machine.Events; -1 at the start
-	Reason   string // why the event did not happen; empty when it did
-	State    State
-	Effects  Effects
-	Tallies  Tallies
-	Verdicts []PropertyStatus
+	Event      int    // number of the event in Machine.Events; -1 at the start
+	Reason     string // why the event did not happen; empty when it did
+	State      State
+	Effects    Effects
+	Tallies    Tallies
+	Properties []PropertyStatus
 }
 
 // Happened reports whether the step's event took place.
@@ -22,8 +22,8 @@ func (s Step) Happened() bool { return s.Reason == "" }
 
 // HasViolation reports whether a required property is violated at the step.
 func (s Step) HasViolation() bool {
-	for i := range s.Verdicts {
-		if s.Verdicts[i].Defect() {
+	for i := range s.Properties {
+		if s.Properties[i].IsRequiredViolation() {
 			return true
 		}
 	}
@@ -46,7 +46,7 @@ func Replay(m Machine, schedule Schedule) Trace {
 // Further returns a copy of the trace extended by more events, as [Replay] would from the start.
 func (t Trace) Further(more Schedule) Trace {
 	t.Steps = append(make([]Step, 0, len(t.Steps)+len(more)), t.Steps...)
-	t.setLastVerdicts() // undo what Ended may have done to its verdicts
+	t.setLastVerdicts() // undo what Finalized may have done to its verdicts
 	for _, e := range more {
 		t.applyEvent(e)
 	}
@@ -82,13 +82,13 @@ func (t *Trace) appendStep(next Step) {
 func (t *Trace) setLastVerdicts() {
 	defer repanicWithEvents(t.lazyEventCodes(t.Len()))
 	now := &t.Steps[t.Len()]
-	now.Verdicts = t.Machine.Check(now.State)
+	now.Properties = t.Machine.Check(now.State)
 	if t.Len() == 0 {
 		return
 	}
-	for i, v := range t.Steps[t.Len()-1].Verdicts {
-		if v.Outcome == Reached { // a reached property stays reached
-			now.Verdicts[i] = v
+	for i, v := range t.Steps[t.Len()-1].Properties {
+		if v.Result == Reached { // a reached property stays reached
+			now.Properties[i] = v
 		}
 	}
 }
@@ -180,13 +180,13 @@ func (t Trace) viewsAroundStep(n int) (before, after View) {
 
 // Choices returns every event of the setup as a candidate for the step after n: each with its text
 // and, if it cannot happen there, the reason.
-func (t Trace) Choices(n int) []Choice {
+func (t Trace) Choices(n int) []CandidateEvent {
 	defer repanicWithEvents(t.lazyEventCodes(n))
 	return t.Machine.Choices(t.Steps[n].State)
 }
 
 // Next returns the events that can happen after step n, and those that cannot, with their reasons.
-func (t Trace) Next(n int) (can, cannot []Choice) {
+func (t Trace) Next(n int) (can, cannot []CandidateEvent) {
 	for _, c := range t.Choices(n) {
 		if c.Reason == "" {
 			can = append(can, c)
@@ -219,19 +219,19 @@ func (t Trace) Words(n int) Words {
 // returns all violated properties.
 func (t Trace) Breaks(n int) []PropertyStatus {
 	var violations []PropertyStatus
-	for i, v := range t.Steps[n].Verdicts {
-		if v.Outcome == Broken && (n == 0 || t.Steps[n-1].Verdicts[i].Outcome != Broken) {
+	for i, v := range t.Steps[n].Properties {
+		if v.Result == Violated && (n == 0 || t.Steps[n-1].Properties[i].Result != Violated) {
 			violations = append(violations, v)
 		}
 	}
 	return violations
 }
 
-// Broken returns the properties that are violated at step n.
-func (t Trace) Broken(n int) []PropertyStatus {
+// Violations returns the properties that are violated at step n.
+func (t Trace) Violations(n int) []PropertyStatus {
 	var violated []PropertyStatus
-	for _, v := range t.Steps[n].Verdicts {
-		if v.Outcome == Broken {
+	for _, v := range t.Steps[n].Properties {
+		if v.Result == Violated {
 			violated = append(violated, v)
 		}
 	}

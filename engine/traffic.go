@@ -28,13 +28,13 @@ func (p Passage) Fate() string {
 	return fmt.Sprintf("%s, sent in step %d", p.Phase, p.Start)
 }
 
-// Passages returns an entry for each message that step n sends, receives, loses, discards or
+// MessageEvents returns an entry for each message that step n sends, receives, loses, discards or
 // duplicates, in the order in which the model has recorded them. Every output takes its messages
 // from here or from [Trace.Flights].
 //
 // A message that is sent and ends in the same step has one entry: [Delivered], [Lost] or
 // [Discarded].
-func (t Trace) Passages(n int) []Passage {
+func (t Trace) MessageEvents(n int) []Passage {
 	effects := t.Steps[n].Effects
 	var all []Passage
 	add := func(transit Transit) {
@@ -68,7 +68,7 @@ func (t Trace) Passages(n int) []Passage {
 	return all
 }
 
-// isRecordedAsTransit reports whether transits has the sending of m, so that [Trace.Passages] does
+// isRecordedAsTransit reports whether transits has the sending of m, so that [Trace.MessageEvents] does
 // not list it twice.
 func isRecordedAsTransit(transits []Transit, m Message) bool {
 	return slices.ContainsFunc(transits, func(t Transit) bool { return t.Phase == Sent && t.Message == m })
@@ -99,7 +99,7 @@ func (t Trace) Flights() []Flight {
 		waiting[transit.copy] = i
 	}
 	for n := range t.Steps {
-		for _, p := range t.Passages(n) {
+		for _, p := range t.MessageEvents(n) {
 			f := Flight{p.Transit, p.Start, n}
 			if p.Phase == Sent || p.Phase == Duplicated {
 				f.Phase = Sent

@@ -42,9 +42,9 @@ func (s *Scenario) StalePresets() []string {
 	var stale []string
 	for _, p := range s.Presets {
 		parsed := s.ready.presets[p.Name]
-		run := Replay(parsed.setup.Machine(), parsed.schedule).Ended()
+		run := Replay(parsed.setup.Machine(), parsed.schedule).Finalized()
 		violates := func(step Step) bool {
-			return slices.ContainsFunc(step.Verdicts, func(v PropertyStatus) bool { return v.Property == p.Headline && v.Defect() })
+			return slices.ContainsFunc(step.Properties, func(v PropertyStatus) bool { return v.Property == p.Headline && v.IsRequiredViolation() })
 		}
 		if n := s.findStaleStep(p, run); n >= 0 {
 			const format = "In the preset %s, step %d (%s) cannot happen: %s."

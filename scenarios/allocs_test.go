@@ -33,7 +33,7 @@ func noAllocations(t *testing.T, setup engine.Setup, random *rand.Rand) {
 		for range 40 {
 			probes, next := engine.Probes(m, at)
 			if what := allocates(probes); what != "" {
-				t.Fatalf("%s of %s allocates", what, setup.Words())
+				t.Fatalf("%s of %s allocates", what, setup.Label())
 			}
 			if len(next) == 0 {
 				break

@@ -88,7 +88,7 @@ func TestLargeAudit(t *testing.T) {
 			seen[kind] = true
 			if !slices.Contains(audit.properties[b.at.Rule], kind) {
 				t.Errorf("%s, %s: %s is violated after %s because of %q, want one of %q",
-					s.ID, b.setup.Words(), b.at.Rule, s.Codes(b.events), kind, audit.properties[b.at.Rule])
+					s.ID, b.setup.Label(), b.at.Rule, s.Codes(b.events), kind, audit.properties[b.at.Rule])
 			}
 		}
 		for property, kinds := range audit.properties {
@@ -122,7 +122,7 @@ func patchedBreaches(t *testing.T, s *engine.Scenario, faults []string) (all []b
 	}
 	withFaults := slices.Clone(faults)
 	for _, base := range setups {
-		withFaults = append(withFaults, base.Words()+" "+strings.Join(faults, " "))
+		withFaults = append(withFaults, base.Label()+" "+strings.Join(faults, " "))
 	}
 	for _, words := range withFaults {
 		setup, err := s.Setup(words)
@@ -141,7 +141,7 @@ func patchedBreaches(t *testing.T, s *engine.Scenario, faults []string) (all []b
 			t.Fatal(r.Panic)
 		}
 		for _, a := range r.Answers {
-			if a.Verdict == engine.Broken {
+			if a.Verdict == engine.Violated {
 				all = append(all, breachesOf(setup, a.Schedule)...)
 			}
 		}

@@ -33,12 +33,12 @@ type breach struct {
 // events. Where a step violates several, it takes the gravest, as a page does.
 func breachesOf(setup engine.Setup, events engine.Schedule) (all []breach) {
 	trace, _ := analysis.Continue(engine.Replay(setup.Machine(), events))
-	trace = trace.Ended()
+	trace = trace.Finalized()
 	ending := setup.Scenario().Ending(setup)
 	for step := range trace.Steps {
 		violated := trace.Breaks(step)
 		for _, r := range ending.Rules {
-			if slices.ContainsFunc(violated, func(v engine.PropertyStatus) bool { return v.Property == r.Name && v.Defect() }) {
+			if slices.ContainsFunc(violated, func(v engine.PropertyStatus) bool { return v.Property == r.Name && v.IsRequiredViolation() }) {
 				all = append(all, breach{setup, events, ending, engine.Moment{Trace: trace, Step: step, Harm: step, Rule: r.Name, Acts: -1}})
 				break
 			}
@@ -62,7 +62,7 @@ func (b breach) cause() string {
 // explain returns the known limit that a breach is a case of, or what else explains it.
 func (b breach) explain() string {
 	last := b.at.Trace.Steps[b.at.Harm]
-	isProgress := slices.ContainsFunc(last.Verdicts, func(v engine.PropertyStatus) bool {
+	isProgress := slices.ContainsFunc(last.Properties, func(v engine.PropertyStatus) bool {
 		return v.Property == b.at.Rule && v.Kind == engine.KindEventually
 	})
 	switch limit := b.limit(); {

@@ -57,7 +57,7 @@ func TestSpentFollowsTheGuards(t *testing.T) {
 				spent = betweenBounds.Split(declared(trace.Steps[trace.Len()].State), -1)
 			}
 			if fault := spentFault(boundGuards[s.ID], refusals(trace), spent); fault != "" {
-				t.Fatalf("%s, %s, after %s: %s", s.ID, run.Setup.Words(), s.Codes(run.Schedule), fault)
+				t.Fatalf("%s, %s, after %s: %s", s.ID, run.Setup.Label(), s.Codes(run.Schedule), fault)
 			}
 			for _, bound := range spent {
 				named[bound] = true

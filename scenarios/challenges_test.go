@@ -64,7 +64,7 @@ func TestChallenges(t *testing.T) {
 }
 
 // answer is what a search of all schedules has found of the challenge's property.
-func answer(t *testing.T, known map[engine.Setup]explore.Result, p engine.Posed) explore.Answer {
+func answer(t *testing.T, known map[engine.Setup]explore.Result, p engine.ParsedChallenge) explore.PropertyResult {
 	t.Helper()
 	for _, a := range known[p.Setup].Answers {
 		if a.Name == p.Property {
@@ -72,11 +72,11 @@ func answer(t *testing.T, known map[engine.Setup]explore.Result, p engine.Posed)
 		}
 	}
 	t.Errorf("%s: nothing is known of %s in %s", p.Name, p.Property, p.Challenge.Setup)
-	return explore.Answer{}
+	return explore.PropertyResult{}
 }
 
 // violates holds that a solution works, and that none is shorter.
-func violates(t *testing.T, a explore.Answer, p engine.Posed) {
+func violates(t *testing.T, a explore.PropertyResult, p engine.ParsedChallenge) {
 	t.Helper()
 	events, unknown := p.Setup.Scenario().Schedule(p.Solution)
 	if unknown != nil {
@@ -90,7 +90,7 @@ func violates(t *testing.T, a explore.Answer, p engine.Posed) {
 
 // mends tries every version on every component: the solution is harmless, and whatever is
 // changes as many components at least.
-func mends(t *testing.T, p engine.Posed) {
+func mends(t *testing.T, p engine.ParsedChallenge) {
 	t.Helper()
 	s := p.Setup.Scenario()
 	judge := func(u engine.Setup) challenge.Score {

@@ -5,9 +5,9 @@ package scenarios_test
 import (
 	"testing"
 
-	"interleave/engine/report/claims"
+	"interleave/engine/report/claimcheck"
 )
 
 func TestLargeClaims(t *testing.T) {
-	executeClaims(t, func(by claims.Shown) bool { return by == claims.BySearch })
+	executeClaims(t, func(by claimcheck.Shown) bool { return by == claimcheck.BySearch })
 }

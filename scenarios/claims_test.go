@@ -13,7 +13,7 @@ import (
 	"interleave/engine/enginetest"
 	"interleave/engine/explore"
 	"interleave/engine/explore/results"
-	"interleave/engine/report/claims"
+	"interleave/engine/report/claimcheck"
 )
 
 // TestClaims executes every claim of every report, and its control run: a claim
@@ -21,17 +21,17 @@ import (
 // in the control run. A row that cannot fail says nothing. Those that search a
 // setup are in TestLargeClaims.
 func TestClaims(t *testing.T) {
-	executeClaims(t, func(by claims.Shown) bool { return by != claims.BySearch })
+	executeClaims(t, func(by claimcheck.Shown) bool { return by != claimcheck.BySearch })
 }
 
 // executeClaims executes those that are shown in some of the ways.
-func executeClaims(t *testing.T, in func(claims.Shown) bool) {
+func executeClaims(t *testing.T, in func(claimcheck.Shown) bool) {
 	for _, s := range listed() {
 		search := storedOrSearched(s)
 		for _, c := range s.Claims {
 			t.Run(c.ID, func(t *testing.T) {
 				lintClaim(t, s, c)
-				if in(claims.Of(c)) {
+				if in(claimcheck.Of(c)) {
 					enginetest.Claim(t, s, c, search)
 				}
 			})
@@ -40,9 +40,9 @@ func executeClaims(t *testing.T, in func(claims.Shown) bool) {
 }
 
 // storedOrSearched returns a searcher that repeats none of the searches that TestLargeMatrix confirms.
-func storedOrSearched(s *engine.Scenario) claims.Searcher {
+func storedOrSearched(s *engine.Scenario) claimcheck.Searcher {
 	stored := results.Read(s)
-	search := claims.Once()
+	search := claimcheck.Once()
 	return func(ctx context.Context, setup engine.Setup) (explore.Result, error) {
 		if r, ok := stored[setup]; ok && r.Ended == explore.Exhausted {
 			return r, nil
@@ -77,7 +77,7 @@ var universal = regexp.MustCompile(`(?i)\b(cannot|every|always|at most|exactly w
 // unsearched is the universal word of a claim that runs show and that says
 // nothing of why they are enough; empty: there is none.
 func unsearched(c claim.Claim) string {
-	if claims.Of(c) != claims.ByPreset || c.Why != "" || strings.Contains(c.How, "by construction") {
+	if claimcheck.Of(c) != claimcheck.ByPreset || c.Why != "" || strings.Contains(c.How, "by construction") {
 		return ""
 	}
 	return universal.FindString(c.Text)

@@ -61,7 +61,7 @@ func TestOrdersLookDifferent(t *testing.T) {
 			told, _ := c.Shown.Told()
 			alsoTold, _ := rival.Told()
 			told = append(told, alsoTold...)
-			if one := foreground(c.Shown, told); slices.Equal(one, foreground(rival.Part, told)) {
+			if one := foreground(c.Shown, told); slices.Equal(one, foreground(rival.NarratedState, told)) {
 				t.Errorf("%s, %s: both orders show %q, want a visible difference", s.ID, c.Name, one)
 			}
 		}
@@ -69,8 +69,8 @@ func TestOrdersLookDifferent(t *testing.T) {
 }
 
 // foreground returns the roles on a part's diagram, and the contents of the places that show one of the cells.
-func foreground(p walkthrough.Part, cells []string) (words []string) {
-	drawing, _ := p.Trace().Scene(p.At.Step)
+func foreground(p walkthrough.NarratedState, cells []string) (words []string) {
+	drawing, _ := p.Trace().Scene(p.Address.Step)
 	for _, n := range drawing.Nodes {
 		words = append(words, n.Role)
 		for _, place := range n.Places {
@@ -94,7 +94,7 @@ func foreground(p walkthrough.Part, cells []string) (words []string) {
 func TestSomethingHappens(t *testing.T) {
 	eachWalkthrough(t, func(s *engine.Scenario, main []walkthrough.Chapter) {
 		for i, c := range main[1 : len(main)-1] {
-			if at := c.Shown.At; !c.Waits() && (at.Step == 0 || at.String() == main[i].Shown.At.String()) {
+			if at := c.Shown.Address; !c.Waits() && (at.Step == 0 || at.String() == main[i].Shown.Address.String()) {
 				t.Errorf("%s: nothing happens in %s", s.ID, c.Name)
 			}
 		}

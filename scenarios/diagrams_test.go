@@ -20,7 +20,7 @@ func replayLink(t *testing.T, link string) engine.Trace {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return engine.Replay(at.Setup.Machine(), at.Schedule).Ended()
+	return engine.Replay(at.Setup.Machine(), at.Schedule).Finalized()
 }
 
 func drawStep(t *testing.T, link string, step int) scene.Scene {

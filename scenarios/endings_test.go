@@ -21,7 +21,7 @@ func testEndingsOfRandomRuns(t *testing.T, runs int) {
 		var more []enginetest.Run
 		for range runs {
 			run := enginetest.RandomRun(s, random)
-			more = append(more, enginetest.Run{Setup: run.Setup.Words(), Events: s.Codes(run.Schedule)})
+			more = append(more, enginetest.Run{Setup: run.Setup.Label(), Events: s.Codes(run.Schedule)})
 		}
 		withoutPresets := *s // the lint has read those
 		withoutPresets.Presets = nil
@@ -50,11 +50,11 @@ func TestEndingFaults(t *testing.T) {
 // TestChallengeIsNotSolvedByLaterFailure stops the rejected fix just before its OM terminates.
 func TestChallengeIsNotSolvedByLaterFailure(t *testing.T) {
 	s := engine.Find(listed(), "hdds-17458")
-	posed, _ := s.Challenge("fewest")
+	parsed, _ := s.Challenge("fewest")
 	events, _ := s.Schedule("a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.a2.a2.a2.a2")
 	for version, want := range map[string]bool{"om2=cache-over-db": false, "om2=wait": true} {
 		setup, _ := s.Setup(version)
-		if got := challenge.Judge(posed, setup, engine.Replay(setup.Machine(), events), challenge.Taken{}); got.Solved != want {
+		if got := challenge.Judge(parsed, setup, engine.Replay(setup.Machine(), events), challenge.Taken{}); got.Solved != want {
 			t.Errorf("%s comes to %+v, want Solved = %v", version, got, want)
 		}
 	}

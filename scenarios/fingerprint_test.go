@@ -100,7 +100,7 @@ func setupWithoutResult(s *engine.Scenario) string {
 		_, isSearched := searched[setup]
 		_, isSimulated := simulated[setup]
 		if isSearched == isSimulated && !s.Draft {
-			return cmp.Or(setup.Name(), setup.Words(), "the default")
+			return cmp.Or(setup.Name(), setup.Label(), "the default")
 		}
 	}
 	return ""

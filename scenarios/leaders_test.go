@@ -33,9 +33,9 @@ func TestMissingElectionIsNoFailure(t *testing.T) {
 			}
 			stepsDown = stepsDown || f.Trace.Event(step).Action == "step-down"
 		}
-		if f.End != analysis.Well || f.Marks.Failure >= 0 || stepsDown != c.stepsDown {
+		if f.End != analysis.OK || f.Landmarks.Failure >= 0 || stepsDown != c.stepsDown {
 			t.Errorf("%s ends %s, fails at step %d, and a leader steps down: %v; want %s, no failure and %v",
-				c.link, f.End, f.Marks.Failure, stepsDown, analysis.Well, c.stepsDown)
+				c.link, f.End, f.Landmarks.Failure, stepsDown, analysis.OK, c.stepsDown)
 		}
 	}
 }
@@ -43,8 +43,8 @@ func TestMissingElectionIsNoFailure(t *testing.T) {
 // TestDeposedLeaderMakesWayForAnElection lets the ring commit again after om1 has stepped down.
 func TestDeposedLeaderMakesWayForAnElection(t *testing.T) {
 	f := extendedRunOf(t, listed(), patchedRing16832+".hl1.cx2.sd1.el1.r1-3.r1-3.c1")
-	if last := f.Trace.Steps[f.Own]; !last.Happened() || f.End != analysis.Well {
-		t.Errorf("it ends %s, and the commit is refused with %q; want %s and no refusal", f.End, last.Reason, analysis.Well)
+	if last := f.Trace.Steps[f.StepsBeforeTail]; !last.Happened() || f.End != analysis.OK {
+		t.Errorf("it ends %s, and the commit is refused with %q; want %s and no refusal", f.End, last.Reason, analysis.OK)
 	}
 }
 

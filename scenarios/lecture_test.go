@@ -38,9 +38,9 @@ func TestLectureOnDivergence(t *testing.T) {
 	}
 	got := map[string][2]bool{}
 	for _, panel := range w.Chapters[0].Panels {
-		replicas := analysis.Analyze(nil, panel.Waited.At).Extended.Replicas()
-		hasDiverged := func(p walkthrough.Part) bool {
-			for _, column := range replicas.At(p.At.Step).Columns {
+		replicas := analysis.Analyze(nil, panel.Waited.Address).Extended.Replicas()
+		hasDiverged := func(p walkthrough.NarratedState) bool {
+			for _, column := range replicas.At(p.Address.Step).Columns {
 				if strings.HasPrefix(column.Sign(), "✕") {
 					return true
 				}
@@ -66,7 +66,7 @@ func TestLectureTriesEachFix(t *testing.T) {
 		}
 		i, _ := walkthrough.Find(w.Abouts(), stop.At)
 		c := w.Chapters[i]
-		if c.Asks() && c.Shown.At.Setup != c.Before.At.Setup {
+		if c.Asks() && c.Shown.Address.Setup != c.Before.Address.Setup {
 			triesFix[stop.At.Scenario] = true
 		}
 	}

@@ -117,10 +117,10 @@ func reached(t *testing.T, s *engine.Scenario, q engine.Question, want int) {
 	r := b.Search(t.Context(), m, explore.Options{})
 	a := r.Answers[0]
 	steps := -1
-	if a.Found() {
+	if a.HasSchedule() {
 		steps = len(a.Schedule)
 	}
-	if steps != want || !a.Found() && a.Verdict != engine.NotReached {
+	if steps != want || !a.HasSchedule() && a.Verdict != engine.NotReached {
 		t.Errorf("%s: %s Want %d steps", q.Ask, ask.Says(r), want)
 	}
 	if r.States < small {
@@ -129,7 +129,7 @@ func reached(t *testing.T, s *engine.Scenario, q engine.Question, want int) {
 				q.Ask, ask.Says(r), states, nearest, r.States, want)
 		}
 	}
-	if !a.Found() {
+	if !a.HasSchedule() {
 		return
 	}
 	trace := engine.Replay(m, a.Schedule)

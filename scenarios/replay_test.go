@@ -45,7 +45,7 @@ func stepText(t engine.Trace, n int) string {
 	if err != nil {
 		panic(err)
 	}
-	return fmt.Sprintln(t.View(n).Values(), step.Verdicts, step.Reason, string(effects), t.Changes(n), t.Machine.Choices(step.State))
+	return fmt.Sprintln(t.View(n).Values(), step.Properties, step.Reason, string(effects), t.Changes(n), t.Machine.Choices(step.State))
 }
 
 // Replaying a prefix of a schedule ends in the same step as the whole replay has there. An event that did not

@@ -25,7 +25,7 @@ func TestLargeSimulationFindsFailure(t *testing.T) {
 			finds := func(runs int) bool {
 				a, _ := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: runs, Seed: seed}).Answer(property)
 				t.Logf("%s, seed %d: %d of %d runs", id, seed, a.Runs, runs)
-				return a.Verdict == engine.Broken
+				return a.Verdict == engine.Violated
 			}
 			if !finds(results.Runs/10) && !finds(results.Runs) {
 				t.Errorf("%s: with seed %d no run violates %s", id, seed, property)
@@ -41,18 +41,18 @@ func TestLargeSimulationAgreesWithSearches(t *testing.T) {
 			m := setup.Machine()
 			r := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: 200, Seed: results.Seed})
 			if r.Panic != nil {
-				t.Fatalf("%s, %s: the model fails in a random run: %v", s.ID, setup.Words(), r.Panic)
+				t.Fatalf("%s, %s: the model fails in a random run: %v", s.ID, setup.Label(), r.Panic)
 			}
 			for i, a := range r.Answers {
 				if a.Verdict == engine.Unknown {
 					continue
 				}
-				run := engine.Replay(m, a.Schedule).Ended()
-				name := s.ID + ", " + setup.Words()
+				run := engine.Replay(m, a.Schedule).Finalized()
+				name := s.ID + ", " + setup.Label()
 				if want := searched.Answers[i].Verdict; a.Verdict != want {
 					t.Errorf("%s: %s is %s by random runs, want %s as by the search", name, a.Name, a.Verdict, want)
 				}
-				if replayed := run.Steps[run.Len()].Verdicts[i].Outcome; replayed != a.Verdict {
+				if replayed := run.Steps[run.Len()].Properties[i].Result; replayed != a.Verdict {
 					t.Errorf("%s: %s is %s in the replayed example, want %s as by random runs", name, a.Name, replayed, a.Verdict)
 				}
 			}

@@ -28,7 +28,7 @@ func TestResultsOfReportSetups(t *testing.T) {
 			r, isSimulated := simulated[setup]
 			if isUnpatched := i == 0; isSimulated && r.Failed() != isUnpatched {
 				t.Errorf("%s, %s: random runs violate a property: %v, want %v. With the patch, that is a known limit or a model bug",
-					s.ID, setup.Words(), r.Failed(), isUnpatched)
+					s.ID, setup.Label(), r.Failed(), isUnpatched)
 			}
 		}
 	}

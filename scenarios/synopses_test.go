@@ -20,9 +20,9 @@ func synopsesOf(at address.Address) (engine.Trace, map[string]engine.Synopsis) {
 	ending := at.Scenario.Ending(at.Setup)
 	all := map[string]engine.Synopsis{}
 	for n, step := range f.Trace.Steps {
-		for _, v := range step.Verdicts {
-			if _, isKnown := all[v.Property]; !isKnown && (v.Defect() || n == f.Trace.Len() && v.Never != "") {
-				all[v.Property] = ending.Synopsis(engine.Moment{Trace: f.Trace, Step: n, Harm: n, Rule: v.Property, Acts: f.Marks.Acts})
+		for _, v := range step.Properties {
+			if _, isKnown := all[v.Property]; !isKnown && (v.IsRequiredViolation() || n == f.Trace.Len() && v.Never != "") {
+				all[v.Property] = ending.Synopsis(engine.Moment{Trace: f.Trace, Step: n, Harm: n, Rule: v.Property, Acts: f.Landmarks.Acts})
 			}
 		}
 	}
@@ -87,7 +87,7 @@ func TestOpenContainerIsItsOwnFailure(t *testing.T) {
 		t.Errorf("closable and bcsid-converges both have the failure %q, want different words", open.Failure)
 	}
 	unpatched, _ := compare.WithRole(patched.Setup, engine.SetupUnpatched)
-	_, synopses = synopsesOf(patched.Under(unpatched))
+	_, synopses = synopsesOf(patched.WithSetup(unpatched))
 	if outcome := synopses["bcsid-converges"].Outcome; outcome == open.Outcome {
 		t.Errorf("both versions have the outcome %q, want it only where the container stays open", outcome)
 	}

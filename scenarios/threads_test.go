@@ -25,7 +25,7 @@ func TestThreadsShareAMachine(t *testing.T) {
 			machine := setup.Machine()
 			var ends [2]struct {
 				Values  any
-				Choices []engine.Choice
+				Choices []engine.CandidateEvent
 			}
 			var threads sync.WaitGroup
 			for i := range ends {

@@ -68,7 +68,7 @@ func TestTitlesNameTheirExceptions(t *testing.T) {
 		schedule, _ := s.Schedule(c.events)
 		run := engine.Replay(setup.Machine(), schedule)
 		last := run.Steps[run.Len()]
-		v := last.Verdicts[slices.IndexFunc(last.Verdicts, func(v engine.PropertyStatus) bool { return v.Property == c.property })]
+		v := last.Properties[slices.IndexFunc(last.Properties, func(v engine.PropertyStatus) bool { return v.Property == c.property })]
 		if !last.Happened() || v.Reason != "" || !strings.Contains(v.Title, c.exception) {
 			t.Errorf("%s after %q: %q must be met, and say %q. %s%s", c.id, c.events, v.Title, c.exception, last.Reason, v.Reason)
 		}

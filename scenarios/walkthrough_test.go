@@ -56,7 +56,7 @@ func TestReaderMovesAndPatches(t *testing.T) {
 		}
 		patches := func(c walkthrough.Chapter) bool {
 			if c.Experiment != nil {
-				return slices.ContainsFunc(c.Experiment.Trials, func(trial walkthrough.Trial) bool { return hasPatch(trial.At.Setup) })
+				return slices.ContainsFunc(c.Experiment.Trials, func(trial walkthrough.Trial) bool { return hasPatch(trial.Address.Setup) })
 			}
 			return c.Move != nil && c.Move.IsFlip() && hasPatch(c.Move.At.Setup)
 		}

@@ -87,14 +87,14 @@ func (s *Store) WatchClassroom(code string, changed func(Classroom)) (stop func(
 	})
 }
 
-// TellClassroom sends a message to the servers that have somebody in a classroom. The message may be lost.
-func (s *Store) TellClassroom(code string, text []byte) error {
+// PublishClassroom sends a message to the servers that have somebody in a classroom. The message may be lost.
+func (s *Store) PublishClassroom(code string, text []byte) error {
 	return s.records.publish(classroomKey(code), text)
 }
 
-// HearClassroom calls heard with each message that a server, including this one, sends about a classroom,
+// SubscribeClassroom calls heard with each message that a server, including this one, sends about a classroom,
 // until stop is called.
-func (s *Store) HearClassroom(code string, heard func(text []byte)) (stop func()) {
+func (s *Store) SubscribeClassroom(code string, heard func(text []byte)) (stop func()) {
 	return s.records.subscribe(classroomKey(code), heard)
 }
 

@@ -39,7 +39,7 @@ func TestServersShare(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer there.WatchClassroom("abcdefgh", func(r store.Classroom) { changed <- r })()
-	defer there.HearClassroom("abcdefgh", func(text []byte) { told <- string(text) })()
+	defer there.SubscribeClassroom("abcdefgh", func(text []byte) { told <- string(text) })()
 	if diff := cmp.Diff(r.Address, (<-changed).Address); diff != "" {
 		t.Errorf("address of the existing classroom mismatch (-want +got):\n%s", diff)
 	}
@@ -52,7 +52,7 @@ func TestServersShare(t *testing.T) {
 		t.Errorf("the other server has %+v, want %+v", got, r)
 	}
 	// A server hears itself, too: it must not take that for others.
-	if err := there.TellClassroom("abcdefgh", []byte("three are here")); err != nil {
+	if err := there.PublishClassroom("abcdefgh", []byte("three are here")); err != nil {
 		t.Fatal(err)
 	}
 	if got := <-told; got != "three are here" {

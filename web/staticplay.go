@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"interleave/engine/address"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // This file prerenders what a page's scripts ask for at a reader's first clicks. It reads the same
@@ -70,8 +70,8 @@ func (w linkWriter) linkedPage(ctx context.Context, link string) (canonical stri
 // addWatchedRuns finds the links on a page that play a run, such as "Watch it fail". For each link, it adds the
 // steps at which Play can pause.
 func (w linkWriter) addWatchedRuns(ctx context.Context, document []byte) {
-	for _, a := range elementsWith(document, places.WatchFragment+`"`) {
-		link, _ := w.places.Trimmed(strings.TrimSuffix(a["href"], places.WatchFragment))
+	for _, a := range elementsWith(document, urls.WatchFragment+`"`) {
+		link, _ := w.urls.Trimmed(strings.TrimSuffix(a["href"], urls.WatchFragment))
 		link, failure := w.linkedPage(ctx, link)
 		goal := firstElementWith(failure, ` id="view"`).number("data-step")
 		w.addPauses(ctx, playedRun{link: stepLink(link, 0, unknownLength), goal: goal, withSequels: true})
@@ -132,7 +132,7 @@ func (w linkWriter) addPauses(ctx context.Context, run playedRun) {
 func (w linkWriter) addSequels(ctx context.Context, document []byte) {
 	for _, button := range elementsWith(document, ` data-plays-to="`) {
 		if slices.Contains(strings.Fields(button["class"]), "sequel") {
-			link, _ := w.places.Trimmed(button["href"])
+			link, _ := w.urls.Trimmed(button["href"])
 			w.add(ctx, link) // with reduced motion it is a plain link
 			start := stepLink(link, button.number("data-plays-from"), unknownLength)
 			w.addPauses(ctx, playedRun{link: start, goal: button.number("data-plays-to"), withSequels: true})
@@ -171,7 +171,7 @@ func stepLink(link string, step, length int) string {
 
 // moveLinks returns the addresses to which the buttons of a chapter's form lead.
 func (w linkWriter) moveLinks(document []byte) (links []string) {
-	action, _ := w.places.Trimmed(firstElementWith(document, ` id="turn"`)["action"])
+	action, _ := w.urls.Trimmed(firstElementWith(document, ` id="turn"`)["action"])
 	if guess := firstElementWith(document, ` name="guess"`); guess != nil {
 		action = address.With(action, "guess="+url.QueryEscape(guess["value"]))
 	}

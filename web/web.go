@@ -20,13 +20,13 @@ import (
 	"interleave/static"
 	"interleave/store"
 	"interleave/web/internal/catalog"
-	"interleave/web/internal/failures"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/idlememory"
 	"interleave/web/internal/live"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/paniclog"
 	"interleave/web/internal/searches"
+	"interleave/web/internal/urls"
 	"interleave/web/internal/warmup"
 )
 
@@ -100,7 +100,7 @@ type Site struct {
 
 	config       Config
 	root         http.Handler // the router, inside the middleware for the base path and the network
-	places       *places.Places
+	urls         *urls.URLs
 	prefix       string // the path of Base without its last slash
 	env          *httpx.Env
 	results      *searches.Results
@@ -137,7 +137,7 @@ func (s *Site) Open(files []recorded.File) (path string, err error) { return s.i
 // Hold serves a scenario whose files are too large to be saved, and returns its path.
 func (s *Site) Hold(run *engine.Scenario) (path string) {
 	s.env.Catalog.Pin(run)
-	return s.places.Path("/s/" + run.ID)
+	return s.urls.Path("/s/" + run.ID)
 }
 
 // New returns a site that is ready to serve. Call Shutdown to end its searches and sockets.
@@ -150,7 +150,7 @@ func New(c Config) *Site {
 
 func newSite(c Config, hosting page.Hosting) *Site {
 	c.Log = cmp.Or(c.Log, slog.Default())
-	failureLog := failures.New(c.Log)
+	failureLog := paniclog.New(c.Log)
 	s := &Site{config: c, results: searches.NewResults(failureLog), metrics: newMetricSet()}
 	s.memory = idlememory.New()
 	s.results.ReleaseWith(s.memory)
@@ -169,16 +169,16 @@ func newSite(c Config, hosting page.Hosting) *Site {
 		s.prefix = strings.TrimRight(c.Base.Path, "/")
 		origins = append(origins, strings.ReplaceAll(c.Base.Host, "[", "[[]")) // an origin is a glob, and IPv6 hosts have brackets
 	}
-	s.places = places.New(s.prefix, c.Scenarios, failureLog.Record)
-	s.places.Build = c.Build
-	s.places.Hosting = hosting
-	s.places.Executable = cmp.Or(c.Program, s.places.Executable)
+	s.urls = urls.New(s.prefix, c.Scenarios, failureLog.Record)
+	s.urls.Build = c.Build
+	s.urls.Hosting = hosting
+	s.urls.Executable = cmp.Or(c.Program, s.urls.Executable)
 	if c.Files != nil {
-		s.places.Files = *c.Files
+		s.urls.Files = *c.Files
 	}
 	uploads := catalog.Config{Store: c.Store, Log: c.Log, MaxBytes: c.FileMemory, Memory: s.memory, InBrowser: c.InBrowser}
 	s.env = &httpx.Env{
-		Places:         s.places,
+		URLs:           s.urls,
 		Catalog:        catalog.New(c.Scenarios, uploads),
 		Failures:       failureLog,
 		Log:            c.Log,

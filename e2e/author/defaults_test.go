@@ -102,7 +102,7 @@ func TestSignsOfAFirstModel(t *testing.T) {
 		}), "shipped", ".x2", "x", ""},
 	} {
 		f := replay(t, c.model, c.setup, wrongFlush+c.events).Extended
-		if got := f.Replicas().At(f.Own).Among(c.place, []string{"om1", "om2"}); got.Key == "" || got.Sign() != c.want {
+		if got := f.Replicas().At(f.StepsBeforeTail).Among(c.place, []string{"om1", "om2"}); got.Key == "" || got.Sign() != c.want {
 			t.Errorf("%s: the place %q has the sign %q, want %q", name, got.Key, got.Sign(), c.want)
 		}
 	}
@@ -166,7 +166,7 @@ func TestWalkthroughNeedsNoCeremony(t *testing.T) {
 		}
 		var starts []int
 		for _, chapter := range w.Chapters {
-			starts = append(starts, chapter.First().At.Step)
+			starts = append(starts, chapter.First().Address.Step)
 		}
 		if faults := enginetest.WalkthroughFaults(s, w); faults != nil {
 			t.Errorf("%s: the walkthrough has the faults %q, want none", name, faults)
@@ -175,8 +175,8 @@ func TestWalkthroughNeedsNoCeremony(t *testing.T) {
 			t.Errorf("%s: the chapters start at the steps %v, want %v", name, starts, c.starts)
 			continue
 		}
-		if setup := w.Chapters[2].Shown.At.Setup; !setup.Is("om2", "fixed") {
-			t.Errorf("%s: the third chapter shows the setup %q, want om2=fixed", name, setup.Words())
+		if setup := w.Chapters[2].Shown.Address.Setup; !setup.Is("om2", "fixed") {
+			t.Errorf("%s: the third chapter shows the setup %q, want om2=fixed", name, setup.Label())
 		}
 	}
 }

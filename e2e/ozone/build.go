@@ -5,12 +5,12 @@ import (
 	"regexp"
 	"strings"
 
-	"interleave/engine/report/compared"
+	"interleave/engine/report/conformance"
 )
 
 // describeBuild returns the code that a class path and the options stand for.
-func (s *suite) describeBuild(classPath string, o options) compared.Build {
-	b := compared.Build{Commit: o.commit, Ratis: findJarVersion(classPath, "ratis-server")}
+func (s *suite) describeBuild(classPath string, o options) conformance.Build {
+	b := conformance.Build{Commit: o.commit, Ratis: findJarVersion(classPath, "ratis-server")}
 	switch {
 	case o.jars == nil:
 		b.Release = findJarVersion(classPath, "ozone-manager")
@@ -37,26 +37,26 @@ func findJarVersion(classPath, artifact string) string {
 	return found[1]
 }
 
-func nameChange(c compared.Change) string {
+func nameChange(c conformance.Change) string {
 	switch c.Kind {
-	case compared.Revert:
+	case conformance.Revert:
 		return c.ID + " reverted"
-	case compared.PullRequest:
+	case conformance.PullRequest:
 		return "pull request " + c.ID
 	}
 	return c.ID
 }
 
 // spellOut returns the name of a build, with the commit of its change and its version of Ratis.
-func spellOut(b compared.Build) string {
+func spellOut(b conformance.Build) string {
 	if b.Change.ID != "" {
 		return fmt.Sprintf("%s (commit %s, Ratis %s)", b.Name, b.Change.Commit, b.Ratis)
 	}
 	return fmt.Sprintf("%s (Ratis %s)", b.Name, b.Ratis)
 }
 
-// formatBuild returns the text that [compared.ParseBuild] reads as the build.
-func formatBuild(b compared.Build) string {
+// formatBuild returns the text that [conformance.ParseBuild] reads as the build.
+func formatBuild(b conformance.Build) string {
 	facts := "commit=" + b.Commit
 	if b.Release != "" {
 		facts = "release=" + b.Release

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/report/compared"
+	"interleave/engine/report/conformance"
 )
 
 // citableRuns holds the runs in which Ozone agreed with the model to the end, by names such as "report" and
@@ -35,24 +35,24 @@ func (all citableRuns) add(s *suite, rec recording, res comparison) {
 
 // resolve returns the recording that a line of answer.txt cites. A citation is the name of a run followed by
 // CELL=VALUE pairs. It takes the preferred build if that has the run, and otherwise the newest code that had those values.
-func (all citableRuns) resolve(citation, preferredBuild string) (compared.Recording, error) {
+func (all citableRuns) resolve(citation, preferredBuild string) (conformance.Recording, error) {
 	name, rest, _ := strings.Cut(citation, " ")
 	runs := all[name]
 	values := strings.Fields(rest)
 	switch {
 	case runs == nil:
-		return compared.Recording{}, fmt.Errorf("answer.txt cites the run %s, which is not recorded or differs from the model", name)
+		return conformance.Recording{}, fmt.Errorf("answer.txt cites the run %s, which is not recorded or differs from the model", name)
 	case len(values) == 0:
-		return compared.Recording{}, fmt.Errorf("answer.txt cites the run %s without a value: add CELL=VALUE", name)
+		return conformance.Recording{}, fmt.Errorf("answer.txt cites the run %s without a value: add CELL=VALUE", name)
 	case !runs[0].isTimed() && strings.Contains(rest, "=pending"):
-		return compared.Recording{}, fmt.Errorf("answer.txt cites a pending write of the run %s, in which the driver did not wait: cite a timed run", name)
+		return conformance.Recording{}, fmt.Errorf("answer.txt cites a pending write of the run %s, in which the driver did not wait: cite a timed run", name)
 	}
 	if i := slices.IndexFunc(runs, func(r citableRun) bool { return r.build == preferredBuild }); i >= 0 {
 		runs = runs[i : i+1]
 	}
 	for _, seen := range runs {
 		if step := seen.findValues(values); step > 0 {
-			return compared.Recording{
+			return conformance.Recording{
 				Citation:  citation,
 				Build:     seen.build,
 				Setup:     seen.setup,
@@ -62,7 +62,7 @@ func (all citableRuns) resolve(citation, preferredBuild string) (compared.Record
 			}, nil
 		}
 	}
-	return compared.Recording{}, fmt.Errorf("answer.txt cites %s, which Ozone had at no step of the run %s", rest, name)
+	return conformance.Recording{}, fmt.Errorf("answer.txt cites %s, which Ozone had at no step of the run %s", rest, name)
 }
 
 // findValues returns the number of events after which Ozone last went from not having all the values to having
@@ -95,8 +95,8 @@ func (c cells) hasAll(pairs []string) bool {
 
 // resolveAll returns the recordings that the lines "recorded" and "control" of an answer.txt cite. A control is
 // taken from the build of the line "recorded" above it, if that build has it.
-func (all citableRuns) resolveAll(answer string) ([]compared.Recording, error) {
-	var found []compared.Recording
+func (all citableRuns) resolveAll(answer string) ([]conformance.Recording, error) {
+	var found []conformance.Recording
 	var failures []error
 	lastBuild := ""
 	for line := range strings.Lines(answer) {

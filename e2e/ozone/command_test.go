@@ -10,13 +10,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"interleave/engine/report/compared"
+	"interleave/engine/report/conformance"
 )
 
 func TestOptions(t *testing.T) {
 	jars := []string{"/a.jar"}
 	const commit = "376c0bac"
-	pull := compared.Change{ID: "12383", Commit: "8701d271"}
+	pull := conformance.Change{ID: "12383", Commit: "8701d271"}
 	for name, c := range map[string]struct {
 		o           options
 		command, id string
@@ -32,7 +32,7 @@ func TestOptions(t *testing.T) {
 		"a pull request with hooks": {options{jars: jars, commit: commit, change: pull}, "record", "hdds-16832", false},
 		"an unnamed pull request":   {options{jars: jars, commit: commit, hasOwnPatch: true}, "record", "hdds-16832", false},
 		"another report's change":   {options{jars: jars, commit: commit, change: pull, hasOwnPatch: true}, "record", "hdds-17579", false},
-		"a change without a commit": {options{jars: jars, commit: commit, change: compared.Change{ID: "12383"}, hasOwnPatch: true}, "record", "hdds-16832", false},
+		"a change without a commit": {options{jars: jars, commit: commit, change: conformance.Change{ID: "12383"}, hasOwnPatch: true}, "record", "hdds-16832", false},
 		"an unnamed revert":         {options{jars: jars, commit: commit}, "record", "hdds-17579", false},
 		"a patch without real code": {options{jars: jars, commit: commit, hasOwnPatch: true}, "record", "hdds-16810", false},
 		"a branch as the commit":    {options{jars: jars, commit: "master"}, "record", "hdds-16810", false},
@@ -79,7 +79,7 @@ func TestSuitesFitTheJars(t *testing.T) {
 		{hdds16804Report(), options{jars: jars}, []string{"hdds-16804", "hdds-16804-patched"}},
 		{hdds16832Report(), options{jars: jars}, []string{"hdds-16832-master"}},
 		{hdds17579Report(), options{jars: jars, hasOwnPatch: true}, []string{"hdds-17579-master-patched"}},
-		{hdds17579Report(), options{jars: jars, hasOwnPatch: true, change: compared.Change{ID: "12421"}}, []string{"hdds-17579-lease-fix"}},
+		{hdds17579Report(), options{jars: jars, hasOwnPatch: true, change: conformance.Change{ID: "12421"}}, []string{"hdds-17579-lease-fix"}},
 	} {
 		var got []string
 		for _, s := range c.report.suitesFor(c.o) {
@@ -103,9 +103,9 @@ func TestOwnPatchTakesPatchedRuns(t *testing.T) {
 
 func TestFailedRunLosesItsRecording(t *testing.T) {
 	plan := []run{{name: "passed"}, {name: "failed"}, {name: "other"}}
-	seen := recording{[]compared.Build{{Release: "2.2.0"}}, []run{{name: "passed", setup: "new"}}}
+	seen := recording{[]conformance.Build{{Release: "2.2.0"}}, []run{{name: "passed", setup: "new"}}}
 	for release, want := range map[string][]run{"2.2.0": {seen.runs[0], plan[2]}, "2.1.0": seen.runs} {
-		earlier := recording{[]compared.Build{{Release: release}}, plan}
+		earlier := recording{[]conformance.Build{{Release: release}}, plan}
 		got := mergeRecordings(plan, seen, earlier, func(n run) bool { return n.name != "other" })
 		if diff := cmp.Diff(want, got.runs, cmp.AllowUnexported(run{})); diff != "" {
 			t.Errorf("after a recording of %s, runs mismatch (-want +got):\n%s", release, diff)
@@ -140,21 +140,21 @@ func TestOutcomes(t *testing.T) {
 	limitChange := hdds17579Report().standIns[0].change
 	for _, c := range []struct {
 		suite, preset string
-		want          []compared.Run
+		want          []conformance.Run
 	}{
-		{"hdds-17458", "report", []compared.Run{{Reproduced: true}}},
-		{"hdds-17458-master", "report", []compared.Run{{Reproduced: true}}}, // despite a known difference
-		{"hdds-17458-patched", "report", []compared.Run{{Patched: true, Fixed: true}}},
+		{"hdds-17458", "report", []conformance.Run{{Reproduced: true}}},
+		{"hdds-17458-master", "report", []conformance.Run{{Reproduced: true}}}, // despite a known difference
+		{"hdds-17458-patched", "report", []conformance.Run{{Patched: true, Fixed: true}}},
 		{"hdds-17458", "install", nil},
-		{"hdds-16832", "control-min-commit", []compared.Run{{}}}, // a known difference
-		{"hdds-16832-master", "control-min-commit", []compared.Run{{}}},
-		{"hdds-17579", "linearizable", []compared.Run{{}}},
-		{"hdds-17579-master", "linearizable", []compared.Run{{Reproduced: true}}},
-		{"hdds-17579-master-patched", "linearizable", []compared.Run{{Patched: true, IsRealFix: true, Fixed: true}}},
-		{"hdds-17579-patched", "limit", []compared.Run{{Patched: true, Reproduced: true, Change: limitChange}}},
-		{"hdds-17579-master-patched", "limit", []compared.Run{{Patched: true, IsRealFix: true, Reproduced: true}}},
+		{"hdds-16832", "control-min-commit", []conformance.Run{{}}}, // a known difference
+		{"hdds-16832-master", "control-min-commit", []conformance.Run{{}}},
+		{"hdds-17579", "linearizable", []conformance.Run{{}}},
+		{"hdds-17579-master", "linearizable", []conformance.Run{{Reproduced: true}}},
+		{"hdds-17579-master-patched", "linearizable", []conformance.Run{{Patched: true, IsRealFix: true, Fixed: true}}},
+		{"hdds-17579-patched", "limit", []conformance.Run{{Patched: true, Reproduced: true, Change: limitChange}}},
+		{"hdds-17579-master-patched", "limit", []conformance.Run{{Patched: true, IsRealFix: true, Reproduced: true}}},
 		{"hdds-16810", "report", nil}, // The release has other code.
-		{"hdds-16810-master-patched", "missing", []compared.Run{{Patched: true, Reproduced: true}}},
+		{"hdds-16810-master-patched", "missing", []conformance.Run{{Patched: true, Reproduced: true}}},
 	} {
 		s := mustFindSuite(t, c.suite)
 		rec := mustLoad(t, s)
@@ -163,7 +163,7 @@ func TestOutcomes(t *testing.T) {
 			c.want[i].Preset = c.preset
 			c.want[i].Build = rec.buildNames()
 		}
-		got := compared.Comparison{Runs: s.presetOutcomes(rec, mustCompare(t, s, rec, unchangedMachine))}.Of(c.preset)
+		got := conformance.Comparison{Runs: s.presetOutcomes(rec, mustCompare(t, s, rec, unchangedMachine))}.Of(c.preset)
 		if diff := cmp.Diff(c.want, got, cmpopts.EquateEmpty()); diff != "" {
 			t.Errorf("%s says of %s (-want +got):\n%s", c.suite, c.preset, diff)
 		}

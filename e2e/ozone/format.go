@@ -4,13 +4,13 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/engine/report/compared"
+	"interleave/engine/report/conformance"
 )
 
 // formatRuns returns the lines of compared.txt that list the runs. Runs with the same label, such as
 // "Reproduced on Ozone 2.2.0, unpatched", share a line. The lines are in the order in which their labels
 // first occur.
-func formatRuns(runs []compared.Run) []string {
+func formatRuns(runs []conformance.Run) []string {
 	var labels []string
 	presets := map[string][]string{}
 	for _, r := range runs {
@@ -30,7 +30,7 @@ func formatRuns(runs []compared.Run) []string {
 	return labels
 }
 
-func runLabel(r compared.Run) string {
+func runLabel(r conformance.Run) string {
 	outcome := "Not reproduced"
 	code := "unpatched"
 	switch {
@@ -50,8 +50,8 @@ func runLabel(r compared.Run) string {
 	return outcome + " on " + r.Build + ", " + code
 }
 
-// formatRecording returns the paragraph that [compared.Parse] reads as the recording.
-func formatRecording(r compared.Recording) string {
+// formatRecording returns the paragraph that [conformance.Parse] reads as the recording.
+func formatRecording(r conformance.Recording) string {
 	fields := []string{r.Citation, r.Build, r.Setup, r.Events, strconv.Itoa(r.Step)}
 	if r.IsRealFix {
 		fields = append(fields, "real-fix")

@@ -84,7 +84,7 @@ func planPatchedCommandRuns(s *suite, dice *rand.Rand) []run {
 
 // mayTryCommandEvent reports whether a random run of HDDS-16804 may try an event. An event that the model
 // refuses may be tried only if it is an event of a datanode.
-func mayTryCommandEvent(w *walker, c engine.Choice) bool {
+func mayTryCommandEvent(w *walker, c engine.CandidateEvent) bool {
 	if c.Event.Action == "dispatch" && w.modelCells()[c.Event.Component+"/term"] == "-" {
 		return false // Ozone learns its first term and dispatches its first command in one call.
 	}

@@ -22,7 +22,7 @@ func hdds16810Report() *report {
 		isAlsoAutomatic: func(w *walker, e engine.EventInfo) bool { // The release has no such step, so it is left out of presets.
 			return e.Action == "raise" && w.setup.Is("d1", "release")
 		},
-		mayTry: func(_ *walker, c engine.Choice) bool {
+		mayTry: func(_ *walker, c engine.CandidateEvent) bool {
 			return c.Reason == "" || slices.Contains([]string{"fetch", "repair", "raise", "write-tree"}, c.Event.Action)
 		},
 		mustRead: []string{"d3/container/bcsid", "d3/block/b1", "d3/chunk/b1c1", "d3/tree/b1c1", "client/read/d3/b1"},

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/report/compared"
+	"interleave/engine/report/conformance"
 	"interleave/scenarios/hdds16832"
 )
 
@@ -56,7 +56,7 @@ func hdds16832Report() *report {
 		notRun: "the two fixes that are not in the ticket, and Ratis 3.3.0. Ratis notifies each new OM to install a checkpoint, and the driver skips that install.",
 	}
 	const ratis = "ratis=3-3-1"
-	pullRequest := compared.Change{Kind: compared.PullRequest, ID: "12383"}
+	pullRequest := conformance.Change{Kind: conformance.PullRequest, ID: "12383"}
 	return r.withSuites(
 		&suite{planRuns: planInstallRuns, code: onMaster, choices: ratis},
 		&suite{planRuns: planPatchedInstallRuns, code: onMaster, choices: ratis, isPatched: true, change: pullRequest, realFix: "add-always"},

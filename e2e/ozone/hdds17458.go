@@ -30,7 +30,7 @@ func hdds17458Report() *report {
 			"install":       "the OMs have no Ratis server",
 			"no-split":      "Ozone always splits a batch at CreateSnapshot",
 		},
-		mayTry:       func(_ *walker, c engine.Choice) bool { return c.Event.Component == "om1" },
+		mayTry:       func(_ *walker, c engine.CandidateEvent) bool { return c.Event.Component == "om1" },
 		driverInputs: flushDriverInputs, normalizeCells: normalizeFlushCells,
 		mustRead: []string{"om1/answer/4", "om2/answer/4", "om1/bucket/b", "om2/snapshot-info-cache/s1", "om2/snapshot-info/s1", "om2/flushed"},
 		known: []knownDifference{{

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/report/compared"
+	"interleave/engine/report/conformance"
 	"interleave/scenarios/hdds17579"
 )
 
@@ -69,9 +69,9 @@ func hdds17579Report() *report {
 			"On 2.2.0, linearizable reads were compared with the model's choice for Ratis 3.2.1, in which a read on the new leader can wait until the driver fires its timeout.",
 	}
 	const release = "om*-queue=edge"
-	revert := compared.Change{Kind: compared.Revert, ID: "HDDS-17579"}
-	leaseFix := compared.Change{Kind: compared.PullRequest, ID: "12421"}
-	inOrder := compared.Change{Kind: compared.RatisCommit, ID: "RATIS-2872"}
+	revert := conformance.Change{Kind: conformance.Revert, ID: "HDDS-17579"}
+	leaseFix := conformance.Change{Kind: conformance.PullRequest, ID: "12421"}
+	inOrder := conformance.Change{Kind: conformance.RatisCommit, ID: "RATIS-2872"}
 	return r.withSuites(
 		&suite{planRuns: planReadRuns, code: onMaster, change: revert},
 		&suite{planRuns: planPatchedReadRuns, code: onMaster, isPatched: true, realFix: "term-check"},
@@ -184,7 +184,7 @@ func sortByServerSettings(s *suite, all []run) []run {
 // mayTryReadEvent reports whether a random run of HDDS-17579 may try an event. It excludes
 // elections that a leadership transfer cannot imitate, and events that only a bound of the model
 // refuses.
-func mayTryReadEvent(w *walker, c engine.Choice) bool {
+func mayTryReadEvent(w *walker, c engine.CandidateEvent) bool {
 	switch action := c.Event.Action; {
 	case action == "elect":
 		if c.Reason != "" || strings.Contains(c.Event.Code, "-") {

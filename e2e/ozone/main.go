@@ -20,7 +20,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/report/compared"
+	"interleave/engine/report/conformance"
 )
 
 // ozoneDir is the folder of the drivers and the recordings.
@@ -35,9 +35,9 @@ type options struct {
 	runs        *regexp.Regexp // nil: all for record, and report.defaultLiveRuns for live
 	logs        string
 	isBuilt     bool
-	jars        []string        // absolute paths, which come before the release's jars
-	commit      string          // the commit from which the jars were built
-	change      compared.Change // what was applied to that commit, without its Kind
+	jars        []string           // absolute paths, which come before the release's jars
+	commit      string             // the commit from which the jars were built
+	change      conformance.Change // what was applied to that commit, without its Kind
 	hasOwnPatch bool
 }
 

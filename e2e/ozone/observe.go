@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"interleave/engine/report/compared"
+	"interleave/engine/report/conformance"
 	"interleave/engine/sentences"
 )
 
@@ -118,7 +118,7 @@ func executeSuites(ctx context.Context, suites []*suite, isChosen func(*suite, r
 	var failures []error
 	all := map[*suite]recording{}
 	for _, s := range suites {
-		builds := []compared.Build{s.describeBuild(classPath, o)}
+		builds := []conformance.Build{s.describeBuild(classPath, o)}
 		for _, planned := range s.planWithSeed(o.seed) {
 			if !isChosen(s, planned) || len(failures) == mostFailures {
 				continue

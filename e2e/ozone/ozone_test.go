@@ -116,7 +116,7 @@ func TestEveryTransitionOfOneOM(t *testing.T) {
 		for _, seen := range mustLoad(t, s).runs {
 			w := newWalker(s.report, s.mustParseSetup(want.setup))
 			for _, next := range seen.steps {
-				if seen.setup != w.setup.Words() || !slices.Contains(want.codes, next.codes[0]) {
+				if seen.setup != w.setup.Label() || !slices.Contains(want.codes, next.codes[0]) {
 					break
 				}
 				if a := (attempt{w.state, next.codes[0]}); w.applyEvent(a.code) {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/report/compared"
+	"interleave/engine/report/conformance"
 )
 
 // cells maps the key of a cell to its value.
@@ -14,7 +14,7 @@ type cells map[string]string
 
 // recording holds the steps and values of some runs on Ozone.
 type recording struct {
-	builds []compared.Build // each gave exactly these runs; the newest is first
+	builds []conformance.Build // each gave exactly these runs; the newest is first
 	runs   []run
 }
 
@@ -106,7 +106,7 @@ func parseRecording(text string) (rec recording, err error) {
 		}
 		switch f := strings.Split(line, "\t"); {
 		case f[0] == "build" && len(f) == 3:
-			build, _ := compared.ParseBuild(f[1] + "\t" + f[2])
+			build, _ := conformance.ParseBuild(f[1] + "\t" + f[2])
 			rec.builds = append(rec.builds, build)
 		case f[0] == "run" && len(f) == 3:
 			rec.runs = append(rec.runs, run{name: f[1], setup: f[2]})

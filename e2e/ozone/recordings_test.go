@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/report/compared"
+	"interleave/engine/report/conformance"
 )
 
 // Each recording names the builds that its suite stands for: the release of pom.xml, or a commit with the suite's change.
@@ -16,13 +16,13 @@ func TestRecordingsNameTheirCode(t *testing.T) {
 		t.Fatal(err)
 	}
 	eachRecording(t, allReports(), func(t *testing.T, s *suite, rec recording) {
-		hasRelease := slices.ContainsFunc(rec.builds, func(b compared.Build) bool {
+		hasRelease := slices.ContainsFunc(rec.builds, func(b conformance.Build) bool {
 			return strings.Contains(string(pom), "<ozone.version>"+b.Release+"<")
 		})
 		if want := s.code != onMaster; hasRelease != want {
 			t.Errorf("%s has the release of pom.xml: %t, want %t", rec.buildNames(), hasRelease, want)
 		}
-		hasMaster := slices.ContainsFunc(rec.builds, func(b compared.Build) bool {
+		hasMaster := slices.ContainsFunc(rec.builds, func(b conformance.Build) bool {
 			return b.Commit != "" && b.Change.Kind == s.change.Kind && b.Change.ID == s.change.ID
 		})
 		if want := s.code != onRelease; hasMaster != want {

@@ -26,7 +26,7 @@ type report struct {
 	automaticActions []string
 	isAlsoAutomatic  func(w *walker, e engine.EventInfo) bool
 	// mayTry reports whether a random run may try an event, which the model may refuse.
-	mayTry func(w *walker, c engine.Choice) bool
+	mayTry func(w *walker, c engine.CandidateEvent) bool
 	// driverInputs returns what the driver needs beside the choices of a setup. It may be nil.
 	driverInputs func(engine.Setup) map[string]string
 	// startsServers is true if events start servers, so that any step may open a socket.

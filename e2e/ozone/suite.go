@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/report/compared"
+	"interleave/engine/report/conformance"
 )
 
 // suite is the set of a report's runs on one kind of build, with or without fixes. It has one recording.
@@ -16,7 +16,7 @@ type suite struct {
 	code      codeLine
 	isPatched bool
 	// change is what the suite's build has beside its commit of master. Its Commit is given with -change.
-	change compared.Change
+	change conformance.Change
 	// realFix is the version of the model whose real code is in the jars, so that every component has it.
 	// It is "" if the fixes are hooks.
 	realFix string

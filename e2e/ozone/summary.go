@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/report/compared"
+	"interleave/engine/report/conformance"
 	"interleave/engine/sentences"
 )
 
@@ -30,9 +30,9 @@ func (s *suite) loadRecording(folder string) (recording, error) {
 // differences, known ones that no longer occur, and false citations.
 func (r *report) checkRecordings(folder string) (string, error) {
 	var failures []error
-	var listed []compared.Run
+	var listed []conformance.Run
 	citable := citableRuns{}
-	total := recordingTotals{known: map[string]int{}, runsByBuild: map[compared.Build]int{}}
+	total := recordingTotals{known: map[string]int{}, runsByBuild: map[conformance.Build]int{}}
 	for _, s := range r.suites {
 		rec, err := s.loadRecording(folder)
 		if err != nil {
@@ -50,7 +50,7 @@ func (r *report) checkRecordings(folder string) (string, error) {
 		}
 	}
 	text := r.summaryText(total, listed)
-	cited, err := citable.resolveAll(r.scenario.Answer)
+	cited, err := citable.resolveAll(r.scenario.AnswerText)
 	for _, c := range cited {
 		text += formatRecording(c) + "\n"
 	}
@@ -59,8 +59,8 @@ func (r *report) checkRecordings(folder string) (string, error) {
 
 // recordingTotals sums up the recordings of a report.
 type recordingTotals struct {
-	builds                 []compared.Build
-	runsByBuild            map[compared.Build]int
+	builds                 []conformance.Build
+	runsByBuild            map[conformance.Build]int
 	known                  map[string]int // the number of runs, by reason
 	runs, patched, changes int            // A recording of two builds counts once.
 }
@@ -83,7 +83,7 @@ func (t *recordingTotals) add(s *suite, rec recording, res comparison) {
 }
 
 // summaryText returns the paragraphs of the report's page, one on a line.
-func (r *report) summaryText(total recordingTotals, listed []compared.Run) string {
+func (r *report) summaryText(total recordingTotals, listed []conformance.Run) string {
 	var builds, declarations []string
 	for _, b := range total.builds {
 		builds = append(builds, sentences.Count(total.runsByBuild[b], "run", "runs")+" on "+spellOut(b))
@@ -111,10 +111,10 @@ func (r *report) summaryText(total recordingTotals, listed []compared.Run) strin
 // presetOutcomes returns what a recording shows about each preset, such as whether Ozone reproduced it.
 // Properties are checked only in the model, so a run can reproduce a preset only if Ozone agreed with the
 // model to the end.
-func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
-	var all []compared.Run
-	entry := func(name string) compared.Run {
-		return compared.Run{Preset: name, Build: rec.buildNames(), Patched: s.isPatched, IsRealFix: s.realFix != ""}
+func (s *suite) presetOutcomes(rec recording, res comparison) []conformance.Run {
+	var all []conformance.Run
+	entry := func(name string) conformance.Run {
+		return conformance.Run{Preset: name, Build: rec.buildNames(), Patched: s.isPatched, IsRealFix: s.realFix != ""}
 	}
 	for _, p := range s.scenario.Presets {
 		u, schedule, _ := s.scenario.Preset(p.Name)
@@ -125,7 +125,7 @@ func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 		}
 		patched, hasPatched := rec.findRun(p.Name + fixedSuffix)
 		patchedPasses := hasPatched && endsWith(patched, false)
-		if patchedPasses && s.violatesProperty(s.mustAddChoices(u.Words()), events, p.Headline) {
+		if patchedPasses && s.violatesProperty(s.mustAddChoices(u.Label()), events, p.Headline) {
 			fixed := entry(p.Name)
 			fixed.Fixed = true
 			all = append(all, fixed)
@@ -157,7 +157,7 @@ func (r *report) violatesProperty(u engine.Setup, events []string, property stri
 		w.applyEvent(code)
 		verdicts := w.machine.Check(w.state)
 		last = verdicts[slices.IndexFunc(verdicts, func(v engine.PropertyStatus) bool { return v.Property == property })]
-		if last.Outcome == engine.Broken {
+		if last.Result == engine.Violated {
 			return true
 		}
 	}

@@ -99,7 +99,7 @@ func (w *walker) planStep(code string) {
 	w.steps = append(w.steps, step{codes: codes})
 }
 
-func (w *walker) plannedRun(name string) run { return run{name, w.setup.Words(), w.steps} }
+func (w *walker) plannedRun(name string) run { return run{name, w.setup.Label(), w.steps} }
 
 // planEvents plans a run of the given events, separated by dots, in the setup that words describe.
 // It skips the events that Ozone takes by itself.
@@ -118,7 +118,7 @@ func (s *suite) planPresets() []run {
 	var all []run
 	for _, p := range s.scenario.Presets {
 		if u, schedule, _ := s.scenario.Preset(p.Name); s.coversSetup(u) && s.skippedPresets[p.Name] == "" {
-			all = append(all, s.planEvents(p.Name, u.Words(), s.scenario.Codes(schedule)))
+			all = append(all, s.planEvents(p.Name, u.Label(), s.scenario.Codes(schedule)))
 		}
 	}
 	return all
@@ -131,7 +131,7 @@ func (s *suite) planPresetVariant(name, preset, words, events string) run {
 	if err != nil {
 		panic(err)
 	}
-	return s.planEvents(name, u.Words()+" "+words, s.scenario.Codes(schedule)+events)
+	return s.planEvents(name, u.Label()+" "+words, s.scenario.Codes(schedule)+events)
 }
 
 // planPatchedPreset plans a preset of the bug with the patch in each component, followed by the

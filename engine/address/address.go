@@ -34,32 +34,32 @@ const (
 
 // An Address is the parsed form of a link to a run. It has a setup, a schedule and the step that is shown.
 type Address struct {
-	Scenario *engine.Scenario
-	Preset   string // the preset that the setup and the schedule start from, or ""
-	Setup    engine.Setup
-	Second   engine.Setup    // the setup of a second run to compare with; zero if only one run is shown
-	FollowUp FollowUp        // the follow-up that the reader can return to
-	Schedule engine.Schedule // all events, including the preset's; nil means the scenario's own run, if any
-	Branches []Branch        // other continuations of the run, which the reader can return to
-	Look     Look            // how the state is shown
-	Move     Move            // asks to move the current step's event to another step
-	Refitted int             // a change of settings has just replaced the run's events from this step on; 0 if not
-	Unknown  []string        // the first event of the link that the model does not know, and all after it
-	Step     int             // the step that is shown; 0 is the start
-	Tail     int             // how many further steps are shown, which the system takes if it is left alone
-	Play     Play            // the challenge that is being played; zero if there is none
-	Chapter  int             // like Left, for an older link that has the chapter's number; 0 if there is none
-	Left     Chapter         // the chapter from which the reader came to this state; zero if there is none
-	Question string          // a question about the setup's states, as package ask reads it, or ""
-	AskFrom  int             // the step at which the search for Question begins
-	Revision int             // the revision of the model that the link was made with; 0 if unknown
-	Digest   string          // the digest of the state that the link was made for; "" if unknown
-	Sized    bool            // whether the link declares its original length
-	Length   int             // if Sized, the declared length of the query without m and d
-	Lost     string          // a warning that the link was cut or changed; "": there is no sign of that
-	Foreign  []string        // the query keys that other programs have added
-	Newer    []string        // the query keys that a newer version may have added
-	Warnings []string        // a sentence for each part of the link that had to be left out
+	Scenario    *engine.Scenario
+	Preset      string // the preset that the setup and the schedule start from, or ""
+	Setup       engine.Setup
+	Second      engine.Setup    // the setup of a second run to compare with; zero if only one run is shown
+	FollowUp    FollowUp        // the follow-up that the reader can return to
+	Schedule    engine.Schedule // all events, including the preset's; nil means the scenario's own run, if any
+	Branches    []Branch        // other continuations of the run, which the reader can return to
+	Display     Display         // how the state is shown
+	Move        Move            // asks to move the current step's event to another step
+	Refitted    int             // a change of settings has just replaced the run's events from this step on; 0 if not
+	Unknown     []string        // the first event of the link that the model does not know, and all after it
+	Step        int             // the step that is shown; 0 is the start
+	Tail        int             // how many further steps are shown, which the system takes if it is left alone
+	Play        Play            // the challenge that is being played; zero if there is none
+	Chapter     int             // like FromChapter, for an older link that has the chapter's number; 0 if there is none
+	FromChapter Chapter         // the chapter from which the reader came to this state; zero if there is none
+	Question    string          // a question about the setup's states, as package ask reads it, or ""
+	AskFrom     int             // the step at which the search for Question begins
+	Revision    int             // the revision of the model that the link was made with; 0 if unknown
+	Digest      string          // the digest of the state that the link was made for; "" if unknown
+	Sized       bool            // whether the link declares its original length
+	Length      int             // if Sized, the declared length of the query without m and d
+	Lost        string          // a warning that the link was cut or changed; "": there is no sign of that
+	Foreign     []string        // the query keys that other programs have added
+	Newer       []string        // the query keys that a newer version may have added
+	Warnings    []string        // a sentence for each part of the link that had to be left out
 
 	codes *eventCodes // see [Address.WithCachedCodes]
 }
@@ -69,8 +69,8 @@ func Of(s *engine.Scenario, setup engine.Setup, schedule engine.Schedule) Addres
 	return Address{Scenario: s, Setup: setup, Schedule: schedule, Step: len(schedule)}
 }
 
-// At returns the same run at another step, from 0 to its length.
-func (a Address) At(step int) Address {
+// AtStep returns the same run at another step, from 0 to its length.
+func (a Address) AtStep(step int) Address {
 	a.Step = step
 	return a.withoutStaleParts()
 }
@@ -79,10 +79,10 @@ func (a Address) At(step int) Address {
 // in the schedule or in a branch, the steps after it are kept.
 func (a Address) Then(e engine.Event) Address {
 	if a.Step < len(a.Schedule) && a.Schedule[a.Step] == e {
-		return a.At(a.Step + 1)
+		return a.AtStep(a.Step + 1)
 	}
-	if a.Look.Found || a.Look.Continues != "" { // the run is now the reader's own
-		a.Look.Ending = false
+	if a.Display.Found || a.Display.Continues != "" { // the run is now the reader's own
+		a.Display.Ending = false
 	}
 	path := append(a.Schedule[:a.Step:a.Step], e)
 	for _, b := range a.Branches {
@@ -91,21 +91,21 @@ func (a Address) Then(e engine.Event) Address {
 			break
 		}
 	}
-	return a.Onto(path, a.Step+1)
+	return a.BranchTo(path, a.Step+1)
 }
 
-// Dropped returns the run without the steps after the one shown, and without their branches.
-func (a Address) Dropped() Address {
+// Truncated returns the run without the steps after the one shown, and without their branches.
+func (a Address) Truncated() Address {
 	a.Branches = slices.DeleteFunc(slices.Clone(a.Branches), func(b Branch) bool { return b.Step > a.Step })
 	if a.Step != len(a.Schedule) {
-		a.Look.Ending = false
+		a.Display.Ending = false
 	}
 	a.Schedule = a.Schedule[:a.Step]
 	return a.withoutStaleParts()
 }
 
-// Under returns the same schedule and step in another setup.
-func (a Address) Under(setup engine.Setup) Address {
+// WithSetup returns the same schedule and step in another setup.
+func (a Address) WithSetup(setup engine.Setup) Address {
 	a.Setup = setup
 	return a.withoutStaleParts()
 }
@@ -149,9 +149,9 @@ func (a Address) withoutStaleParts() Address {
 	a.Unknown = nil
 	a.Move = Move{}
 	a.Refitted = 0
-	if !a.Look.Ending {
-		a.Look.Found = false
-		a.Look.Continues = ""
+	if !a.Display.Ending {
+		a.Display.Found = false
+		a.Display.Continues = ""
 	}
 	a.Sized = false
 	a.Length = 0

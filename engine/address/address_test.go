@@ -107,7 +107,7 @@ func TestFaults(t *testing.T) {
 		{"/s/hdds-17458?e=" + strings.Repeat("rubbish", 15000), address.TooLong, "The limit is 12000"},
 	} {
 		_, err := parse(t, c.link)
-		var f *address.Fault
+		var f *address.ParseError
 		if !errors.As(err, &f) {
 			t.Errorf("%.60s: no fault but %v", c.link, err)
 			continue
@@ -127,7 +127,7 @@ func TestUnknownEvent(t *testing.T) {
 	if len(a.Schedule) != 2 || a.Step != 2 || strings.Join(a.Unknown, ".") != "q7.a1" {
 		t.Errorf("schedule %v, step %d, unknown %v; want two events, step 2, [q7 a1]", a.Schedule, a.Step, a.Unknown)
 	}
-	if got := a.At(1).String(); got != "/s/hdds-17458?e=a1.a2&k=1" {
+	if got := a.AtStep(1).String(); got != "/s/hdds-17458?e=a1.a2&k=1" {
 		t.Errorf("At(1) = %s, want /s/hdds-17458?e=a1.a2&k=1", got)
 	}
 }
@@ -161,10 +161,10 @@ func TestPresetLinks(t *testing.T) {
 	for _, c := range []struct{ got, want string }{
 		{a.Then("apply:om2").String(), "/s/hdds-17458?k=4&p=naive"},
 		{a.Then("apply:om1").String(), "/s/hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a2.a2.a2.a1&b=3.a2.s2.f2"},
-		{away.Then("apply:om2").At(2).String(), "/s/hdds-17458?k=2&p=naive&t=3"},
-		{a.Dropped().String(), "/s/hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a2.a2.a2"},
-		{a.At(6).String(), "/s/hdds-17458?p=naive"},
-		{a.Under(all[0].Default()).String(), "/s/hdds-17458?v=om1.shipped.om2.shipped&k=3&p=naive"},
+		{away.Then("apply:om2").AtStep(2).String(), "/s/hdds-17458?k=2&p=naive&t=3"},
+		{a.Truncated().String(), "/s/hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a2.a2.a2"},
+		{a.AtStep(6).String(), "/s/hdds-17458?p=naive"},
+		{a.WithSetup(all[0].Default()).String(), "/s/hdds-17458?v=om1.shipped.om2.shipped&k=3&p=naive"},
 	} {
 		if c.got != c.want {
 			t.Errorf("got %s, want %s", c.got, c.want)
@@ -189,7 +189,7 @@ func anyAddress(t *rapid.T) address.Address {
 		schedule = append(schedule, events[rapid.IntRange(0, len(events)-1).Draw(t, "event")].Event)
 	}
 	a := address.Of(s, setup, schedule)
-	return a.At(rapid.IntRange(0, len(schedule)).Draw(t, "step"))
+	return a.AtStep(rapid.IntRange(0, len(schedule)).Draw(t, "step"))
 }
 
 // wholeAddress is anyAddress with all that an address may have besides.
@@ -200,15 +200,15 @@ func wholeAddress(t *rapid.T) address.Address {
 	}
 	events := a.Scenario.Events()
 	for range rapid.IntRange(0, 4).Draw(t, "branches") {
-		a = a.At(rapid.IntRange(0, len(a.Schedule)).Draw(t, "at"))
+		a = a.AtStep(rapid.IntRange(0, len(a.Schedule)).Draw(t, "at"))
 		a = a.Then(events[rapid.IntRange(0, len(events)-1).Draw(t, "event")].Event)
 	}
-	look := address.Look{Key: rapid.SampledFrom([]string{"", "s1", "b0"}).Draw(t, "key")}
+	display := address.Display{Key: rapid.SampledFrom([]string{"", "s1", "b0"}).Draw(t, "key")}
 	if a.Compares() {
-		look.Run = rapid.SampledFrom(append([]string{""}, address.Looks...)).Draw(t, "look")
+		display.Run = rapid.SampledFrom(append([]string{""}, address.Looks...)).Draw(t, "look")
 	}
-	look.Diagram = rapid.Bool().Draw(t, "diagram")
-	return a.Looking(look)
+	display.Diagram = rapid.Bool().Draw(t, "diagram")
+	return a.Looking(display)
 }
 
 // presetSetups are setups with names and without.
@@ -239,8 +239,8 @@ func TestWholeRoundTrip(t *testing.T) {
 		if len(b.Branches) != len(a.Branches) {
 			t.Fatalf("%s is read back with %d branches, want %d", a, len(b.Branches), len(a.Branches))
 		}
-		if b.Look != a.Look {
-			t.Fatalf("%s is read back with the look %+v, want %+v", a, b.Look, a.Look)
+		if b.Display != a.Display {
+			t.Fatalf("%s is read back with the look %+v, want %+v", a, b.Display, a.Display)
 		}
 	})
 }
@@ -261,7 +261,7 @@ func TestRoundTrip(t *testing.T) {
 		for n := 1; n <= trace.Len(); n++ {
 			events = append(events, trace.Event(n).Event)
 		}
-		if again := address.Of(b.Scenario, b.Setup, events).At(b.Step); again.String() != a.String() {
+		if again := address.Of(b.Scenario, b.Setup, events).AtStep(b.Step); again.String() != a.String() {
 			t.Fatalf("after a replay the address is %s, want %s", again, a)
 		}
 		if strings.Trim(path+query, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-/&=") != "" {
@@ -306,8 +306,8 @@ func FuzzParse(f *testing.F) {
 	f.Fuzz(func(t *testing.T, path, query string) {
 		a, err := address.Parse(all, path, query)
 		if err != nil {
-			var fault *address.Fault
-			if !errors.As(err, &fault) || fault.Sentence == "" || strings.ContainsAny(fault.Sentence, "\n\r") {
+			var parseErr *address.ParseError
+			if !errors.As(err, &parseErr) || parseErr.Sentence == "" || strings.ContainsAny(parseErr.Sentence, "\n\r") {
 				t.Fatalf("%q: %v is not one sentence", query, err)
 			}
 			return
@@ -336,8 +336,8 @@ func TestLinkKeepsTheFollowUpThatWasLeft(t *testing.T) {
 		if (err == nil) != isValid {
 			t.Errorf("parsing %s gives the error %v, want it valid: %t", query, err, isValid)
 		}
-		if isValid && at.At(0).Query() != query {
-			t.Errorf("%s is written as %s", query, at.At(0).Query())
+		if isValid && at.AtStep(0).Query() != query {
+			t.Errorf("%s is written as %s", query, at.AtStep(0).Query())
 		}
 	}
 }

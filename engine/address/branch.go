@@ -29,9 +29,9 @@ func (a Address) Path(b Branch) engine.Schedule {
 	return append(a.Schedule[:b.Step:b.Step], b.Events...)
 }
 
-// Onto returns the address of a step of another schedule. The old schedule and its branches become branches of the
+// BranchTo returns the address of a step of another schedule. The old schedule and its branches become branches of the
 // new schedule, within the limits [MaxBranches] and [MaxBranch].
-func (a Address) Onto(schedule engine.Schedule, step int) Address {
+func (a Address) BranchTo(schedule engine.Schedule, step int) Address {
 	left := []engine.Schedule{a.Schedule}
 	for _, b := range a.Branches {
 		left = append(left, a.Path(b))
@@ -39,7 +39,7 @@ func (a Address) Onto(schedule engine.Schedule, step int) Address {
 	newest := a.Schedule
 	a.Schedule = schedule
 	a.Tail = 0
-	a.Look.Ending = a.Look.Ending && startsWith(schedule, newest)
+	a.Display.Ending = a.Display.Ending && startsWith(schedule, newest)
 	all := slices.DeleteFunc(a.branchesFromPaths(left), func(b Branch) bool { return len(b.Events) > MaxBranch })
 	// Keep the run that the reader is leaving, and then the longest branches: a short one is easy to redo.
 	slices.SortStableFunc(all, func(x, y Branch) int {
@@ -58,7 +58,7 @@ func (a Address) Onto(schedule engine.Schedule, step int) Address {
 		a.Branches = nil // a challenge keeps no branches
 	}
 	a.sortBranches()
-	return a.At(step)
+	return a.AtStep(step)
 }
 
 // Loses returns the runs that are lost by going from address a to address to. It checks a's schedule
@@ -83,7 +83,7 @@ func (a Address) Loses(to Address) []engine.Schedule {
 
 // Turn returns the address with a branch in place of the schedule, at the first step of that
 // branch.
-func (a Address) Turn(b Branch) Address { return a.Onto(a.Path(b), b.Step+1) }
+func (a Address) Turn(b Branch) Address { return a.BranchTo(a.Path(b), b.Step+1) }
 
 // Without returns the address without one of its branches.
 func (a Address) Without(b Branch) Address {

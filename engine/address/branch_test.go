@@ -30,7 +30,7 @@ func TestBranches(t *testing.T) {
 		{"longer is no branch", both(step(5), event("a2")), "/s/hdds-17458?e=a1.a1.a1.s1.f1.a2"},
 		{
 			what: "what is ahead forgotten",
-			do:   both(event("a2"), event("a2"), step(3), event("s2"), step(2), address.Address.Dropped),
+			do:   both(event("a2"), event("a2"), step(3), event("s2"), step(2), address.Address.Truncated),
 			want: "/s/hdds-17458?e=a1.a1&b=2.a1.s1.f1",
 		},
 		{
@@ -67,7 +67,7 @@ func event(code string) func(address.Address) address.Address {
 }
 
 func step(n int) func(address.Address) address.Address {
-	return func(a address.Address) address.Address { return a.At(n) }
+	return func(a address.Address) address.Address { return a.AtStep(n) }
 }
 
 func turn(i int) func(address.Address) address.Address {
@@ -93,7 +93,7 @@ func TestBranchesOfAnyRun(t *testing.T) {
 			before := a
 			switch rapid.IntRange(0, 9).Draw(t, "what") {
 			case 0:
-				a = a.At(rapid.IntRange(0, len(a.Schedule)).Draw(t, "step"))
+				a = a.AtStep(rapid.IntRange(0, len(a.Schedule)).Draw(t, "step"))
 				continue
 			case 1:
 				if len(a.Branches) == 0 {

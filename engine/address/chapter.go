@@ -132,7 +132,7 @@ func ParseChapter(all []*engine.Scenario, path, query string) (Chapter, error) {
 	}
 	c.Lecture, chapter = cutLecture(chapter, "/")
 	if chapter != "" && !c.readNameOrNumber(chapter) {
-		return c, &Fault{Missing, "A chapter of a walkthrough has a name, as in /walk/is-back, not " + quote.Input(chapter) + ".", c.Scenario}
+		return c, &ParseError{Missing, "A chapter of a walkthrough has a name, as in /walk/is-back, not " + quote.Input(chapter) + ".", c.Scenario}
 	}
 	return c, c.readQuery(query)
 }
@@ -260,7 +260,7 @@ func (a *Address) readChapter(t string) error {
 		a.Chapter = c.N
 		return nil
 	}
-	a.Left = c
+	a.FromChapter = c
 	return nil
 }
 
@@ -268,10 +268,10 @@ func (a *Address) readChapter(t string) error {
 // this state.
 func (a Address) formatOriginChapter() string {
 	switch {
-	case a.Left.Name != "" && a.Left.Lecture != "":
-		return a.Left.Lecture + "." + a.Left.Name
-	case a.Left.Name != "":
-		return a.Left.Name
+	case a.FromChapter.Name != "" && a.FromChapter.Lecture != "":
+		return a.FromChapter.Lecture + "." + a.FromChapter.Name
+	case a.FromChapter.Name != "":
+		return a.FromChapter.Name
 	case a.Chapter > 0:
 		return strconv.Itoa(a.Chapter)
 	}

@@ -12,12 +12,12 @@ func TestCachedCodesChangeNoLink(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		plain := anyAddress(t)
 		step := rapid.IntRange(0, len(plain.Schedule)).Draw(t, "step")
-		cached := plain.WithCachedCodes().At(step)
-		plain = plain.At(step)
+		cached := plain.WithCachedCodes().AtStep(step)
+		plain = plain.AtStep(step)
 		if got, want := cached.String(), plain.String(); got != want {
 			t.Errorf("the link of a step is %s, want %s", got, want)
 		}
-		if got, want := cached.Dropped().String(), plain.Dropped().String(); got != want {
+		if got, want := cached.Truncated().String(), plain.Truncated().String(); got != want {
 			t.Errorf("the link of a shorter run is %s, want %s", got, want)
 		}
 	})
@@ -33,7 +33,7 @@ func TestCachedCodesAreNotFormattedAgain(t *testing.T) {
 	size := 0
 	runtime.ReadMemStats(&before)
 	for step := range 100 {
-		size += len(a.At(step).Query())
+		size += len(a.AtStep(step).Query())
 	}
 	runtime.ReadMemStats(&after)
 	if allocated := int(after.TotalAlloc - before.TotalAlloc); allocated > 5*size {

@@ -121,7 +121,7 @@ func (p Pasted) State(all []*engine.Scenario) (Address, error) {
 		return a, tooManyEventsFault(n, a.Scenario)
 	}
 	if setup != a.Setup {
-		a = a.Under(setup)
+		a = a.WithSetup(setup)
 	}
 	for _, e := range events {
 		a = a.Then(e)

@@ -6,6 +6,6 @@ import "interleave/engine"
 // reader's own.
 func Found(setup engine.Setup, events engine.Schedule) Address {
 	run := Of(setup.Scenario(), setup, events)
-	run.Look = Look{Ending: true, Found: true}
+	run.Display = Display{Ending: true, Found: true}
 	return run
 }

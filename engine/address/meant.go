@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // Stale reports in which ways the link is out of date. state is true if the link was made for another
@@ -23,7 +23,7 @@ func (a Address) Stale(first engine.View) (revision, state bool) {
 func (a Address) Staleness(first engine.View) []string {
 	var all []string
 	revision, state := a.Stale(first)
-	mayPredateReading := recording.Of(a.Scenario).Reread && (a.Digest == "" || state)
+	mayPredateReading := traceinfo.Of(a.Scenario).Reread && (a.Digest == "" || state)
 	if mayPredateReading {
 		return []string{"The reading of this file has changed since it was stored, so an older link may now show another step. Open the file again to get new links."}
 	}

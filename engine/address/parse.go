@@ -8,18 +8,18 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/quote"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
-// Fault says why an address cannot be read. Its text is one sentence that says what to change.
-type Fault struct {
+// ParseError says why an address cannot be read. Its text is one sentence that says what to change.
+type ParseError struct {
 	Kind     Kind
 	Sentence string
 	// Scenario is the one that the address is about, when that much was read.
 	Scenario *engine.Scenario
 }
 
-// Kind classifies a [Fault], so that a server can choose an HTTP status for it.
+// Kind classifies a [ParseError], so that a server can choose an HTTP status for it.
 type Kind int
 
 // The kinds of fault.
@@ -29,10 +29,10 @@ const (
 	TooLong               // 414
 )
 
-func (f *Fault) Error() string { return f.Sentence }
+func (f *ParseError) Error() string { return f.Sentence }
 
-func malformedLinkError(s *engine.Scenario, format string, args ...any) *Fault {
-	return &Fault{Malformed, fmt.Sprintf(format, args...), s}
+func malformedLinkError(s *engine.Scenario, format string, args ...any) *ParseError {
+	return &ParseError{Malformed, fmt.Sprintf(format, args...), s}
 }
 
 // Parse reads a path and a query, with any spelling of them: long names of
@@ -43,12 +43,12 @@ func malformedLinkError(s *engine.Scenario, format string, args ...any) *Fault {
 func Parse(all []*engine.Scenario, path, query string) (Address, error) {
 	if length := len(path) + 1 + len(query); length > MaxLength {
 		sentence := fmt.Sprintf("This link has %d characters. The limit is %d. Start a shorter run.", length, MaxLength)
-		return Address{}, &Fault{TooLong, sentence, nil}
+		return Address{}, &ParseError{TooLong, sentence, nil}
 	}
 	id, play, _ := strings.Cut(strings.TrimSuffix(strings.TrimPrefix(path, "/s/"), "/"), "/challenge/")
 	s := engine.Find(all, strings.ToLower(id))
 	if s == nil {
-		return Address{}, &Fault{Missing, fmt.Sprintf("There is no report %s. The start page lists all reports.", quote.Input(id)), nil}
+		return Address{}, &ParseError{Missing, fmt.Sprintf("There is no report %s. The start page lists all reports.", quote.Input(id)), nil}
 	}
 	q, err := parseQuery(s, query)
 	if err != nil {
@@ -114,8 +114,8 @@ func (a *Address) readEvents(e string) error {
 	return a.checkEventsHaveButtons(after)
 }
 
-func tooManyEventsFault(events int, s *engine.Scenario) *Fault {
-	return &Fault{TooLong, fmt.Sprintf("This run has %d events. The limit is %d.", events, MaxEvents), s}
+func tooManyEventsFault(events int, s *engine.Scenario) *ParseError {
+	return &ParseError{TooLong, fmt.Sprintf("This run has %d events. The limit is %d.", events, MaxEvents), s}
 }
 
 // readSetup applies v, which has the form key.choice.key.choice, to the setup.
@@ -138,7 +138,7 @@ func (a *Address) applyChoices(part string, base engine.Setup, choices string) (
 	var pairs []engine.Assignment
 	for i := 0; i < len(words); i += 2 {
 		pair := engine.Assignment{Key: words[i], Choice: words[i+1]}
-		if recording.Of(a.Scenario).Reread {
+		if traceinfo.Of(a.Scenario).Reread {
 			if _, err := base.With(pair); err != nil {
 				continue // the earlier reading of the file had other variables
 			}

@@ -163,7 +163,7 @@ func TestCutLinks(t *testing.T) {
 		if len(b.Foreign) != 2 {
 			t.Errorf("%s?%s has Foreign = %v, want the two tracking parameters", path, tracked, b.Foreign)
 		}
-		if got := b.At(b.Step).String(); got != a.String() {
+		if got := b.AtStep(b.Step).String(); got != a.String() {
 			t.Errorf("%s?%s is read as %s, want %s", path, tracked, got, a)
 		}
 	}

@@ -20,7 +20,7 @@ type Play struct {
 const maxHints = 3
 
 // Playing returns the address at which a challenge begins.
-func Playing(s *engine.Scenario, c engine.Posed) Address {
+func Playing(s *engine.Scenario, c engine.ParsedChallenge) Address {
 	a := Of(s, c.Setup, c.Events)
 	a.Play.Name = c.Name
 	return a
@@ -28,14 +28,14 @@ func Playing(s *engine.Scenario, c engine.Posed) Address {
 
 // From returns the same address for a reader who has come from a chapter.
 func (a Address) From(left Chapter) Address {
-	a.Left = left
+	a.FromChapter = left
 	return a
 }
 
 // Plays returns the challenge, if the address plays one.
-func (a Address) Plays() (engine.Posed, bool) {
+func (a Address) Plays() (engine.ParsedChallenge, bool) {
 	if a.Play.Name == "" {
-		return engine.Posed{}, false
+		return engine.ParsedChallenge{}, false
 	}
 	return a.Scenario.Challenge(a.Play.Name)
 }
@@ -59,7 +59,7 @@ func (a *Address) beginChallenge(values map[string]string) error {
 	c, ok := a.Scenario.Challenge(a.Play.Name)
 	if !ok {
 		sentence := a.Scenario.Issue + " has no challenge " + quote.Input(a.Play.Name) + ". Its page of challenges lists all."
-		return &Fault{Missing, sentence, a.Scenario}
+		return &ParseError{Missing, sentence, a.Scenario}
 	}
 	a.Setup = c.Setup
 	a.Schedule = c.Events

@@ -54,7 +54,7 @@ func TestQuestion(t *testing.T) {
 			t.Errorf("%s is read as %s, want %s", query, got, want)
 		}
 	}
-	if a, _ := address.Parse(all, "/s/hdds-17458", "p=report&k=3&q=om1&f=5"); a.Dropped().AskFrom != 0 {
+	if a, _ := address.Parse(all, "/s/hdds-17458", "p=report&k=3&q=om1&f=5"); a.Truncated().AskFrom != 0 {
 		t.Error("a question is asked from a step that the run does not have")
 	}
 	if _, err := address.Parse(all, "/s/hdds-17458", "q="+strings.Repeat("a", address.MaxQuestion+1)); err == nil {

@@ -18,12 +18,12 @@ func TestMarksOfApply(t *testing.T) {
 		{name: "as it is", link: found, do: same, want: found},
 		{
 			name: "another step", link: found,
-			do:   func(a address.Address) address.Address { return a.At(1) },
+			do:   func(a address.Address) address.Address { return a.AtStep(1) },
 			want: "/s/hdds-17458?e=a1.a2&k=1&x=found",
 		},
 		{
 			name: "the event that comes next", link: found,
-			do:   func(a address.Address) address.Address { return a.At(1).Then(a.Schedule[1]) },
+			do:   func(a address.Address) address.Address { return a.AtStep(1).Then(a.Schedule[1]) },
 			want: "/s/hdds-17458?e=a1.a2&x=found",
 		},
 		{

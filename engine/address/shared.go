@@ -40,7 +40,7 @@ func (c Chapter) NoteValue() string {
 // also be a [Chapter.NoteValue].
 func (c *Chapter) readSharedNotesQuery(query string) error {
 	if len(query) > MaxLength {
-		return &Fault{TooLong, "This link is too long for a walkthrough. Ask its sender for a shorter one, or for a file.", c.Scenario}
+		return &ParseError{TooLong, "This link is too long for a walkthrough. Ask its sender for a shorter one, or for a file.", c.Scenario}
 	}
 	values, _ := url.ParseQuery(query) // what other programs have added may be anything
 	c.Text = values.Get("text")

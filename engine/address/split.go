@@ -96,10 +96,10 @@ func describeEscapeError(err error) string {
 // nil, the warning goes into a.Lost. If the link is malformed and shorter than it declares, the error says that
 // its end is missing.
 func (a Address) checkForMissingEnd(q parsedQuery, err error) (Address, error) {
-	fault, isFault := errors.AsType[*Fault](err)
-	isMalformed := isFault && fault.Kind == Malformed
+	parseErr, isFault := errors.AsType[*ParseError](err)
+	isMalformed := isFault && parseErr.Kind == Malformed
 	if isMalformed && a.Scenario != nil && q.length < declaredLinkLength(q.values["m"]) {
-		cut := *fault
+		cut := *parseErr
 		cut.Sentence = "The end of this link is missing: " + sentences.Uncapitalize(cut.Sentence)
 		return a, &cut
 	}

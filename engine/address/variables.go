@@ -11,12 +11,12 @@ import (
 // MaxFilter is the length of the longest filter of an address, in bytes.
 const MaxFilter = 100
 
-// onlyChanged is the word in o for [Look.OnlyChanged].
+// onlyChanged is the word in o for [Display.OnlyChanged].
 const onlyChanged = "changed"
 
 // Pinned returns the numbers of the pinned variables in ascending order. The first variable of a
 // file is 1.
-func (l Look) Pinned() []int {
+func (l Display) Pinned() []int {
 	var numbers []int
 	for word := range strings.SplitSeq(l.pins, ".") {
 		if n, err := strconv.Atoi(word); err == nil {
@@ -27,7 +27,7 @@ func (l Look) Pinned() []int {
 }
 
 // WithPinned returns the look with exactly these variables pinned.
-func (l Look) WithPinned(numbers []int) Look {
+func (l Display) WithPinned(numbers []int) Display {
 	var words []string
 	for _, n := range slices.Compact(slices.Sorted(slices.Values(numbers))) {
 		words = append(words, strconv.Itoa(n))
@@ -37,7 +37,7 @@ func (l Look) WithPinned(numbers []int) Look {
 }
 
 // WithFilter returns the look with a filter as somebody has typed it, cut to [MaxFilter].
-func (l Look) WithFilter(text string) Look {
+func (l Display) WithFilter(text string) Display {
 	text = strings.Join(strings.Fields(text), " ")
 	l.Filter = strings.TrimSpace(strings.ToValidUTF8(text[:min(len(text), MaxFilter)], ""))
 	return l
@@ -48,7 +48,7 @@ func (a *Address) readFilter(n string) error {
 	if text, ok := decodeFromLink(n); ok {
 		n = text
 	}
-	a.Look = a.Look.WithFilter(n)
+	a.Display = a.Display.WithFilter(n)
 	return nil
 }
 
@@ -62,20 +62,20 @@ func (a *Address) readChangedAndPins(o string) error {
 		n, err := strconv.Atoi(word)
 		switch {
 		case word == onlyChanged:
-			a.Look.OnlyChanged = true
+			a.Display.OnlyChanged = true
 		case err != nil || n < 1:
 			return malformedLinkError(a.Scenario, "o has the word changed and the numbers of pinned variables, as in changed.2.5, not %s.", quote.Input(o))
 		default:
 			numbers = append(numbers, n)
 		}
 	}
-	a.Look = a.Look.WithPinned(numbers)
+	a.Display = a.Display.WithPinned(numbers)
 	return nil
 }
 
 // formatChangedAndPins returns the value of o: the word changed, and the numbers of the pinned
 // variables.
-func (l Look) formatChangedAndPins() string {
+func (l Display) formatChangedAndPins() string {
 	if l.OnlyChanged {
 		return strings.TrimSuffix(onlyChanged+"."+l.pins, ".")
 	}

@@ -54,7 +54,7 @@ func counterTrace(message string, last int) recorded.File {
 
 func TestSummary(t *testing.T) {
 	const invariant, noProperties = "Invariant NotOne is violated.", "unchecked: a state graph has no properties"
-	nextGraph := func(a address.Address) address.Address { return a.Under(compare.Counterpart(a.Setup).Setup) }
+	nextGraph := func(a address.Address) address.Address { return a.WithSetup(compare.Counterpart(a.Setup).Setup) }
 	violation := open(t, counterTrace(invariant, 1), counterGraph(1), counterGraph(2))
 	deadlock := open(t, counterTrace("Deadlock reached.", 1), counterGraph(1), counterGraph(2))
 	liveness := open(t, sample(t, "commit-patched.out"), sample(t, "commit-patched.dot"), sample(t, "commit-shipped.dot"))
@@ -64,13 +64,13 @@ func TestSummary(t *testing.T) {
 		want string
 	}{
 		{"invariant", violation, "violated at step 1: NotOne"},
-		{"invariant, still ahead", violation.At(0), "violated at step 1: NotOne"},
+		{"invariant, still ahead", violation.AtStep(0), "violated at step 1: NotOne"},
 		{"invariant, same state in another graph", nextGraph(violation), "violated at step 1: NotOne"},
 		{"invariant, initial state", open(t, counterTrace(invariant, 0)), "violated at step 0: NotOne"},
 		{"deadlock", deadlock, "violated at step 1: the property “Something can always happen”"},
 		{"deadlock, but another graph goes on", nextGraph(deadlock), noProperties},
 		{"liveness", liveness, fmt.Sprintf("violated at step %d: Ends", liveness.Step)},
-		{"liveness, only a prefix", liveness.At(1).Dropped(), noProperties},
+		{"liveness, only a prefix", liveness.AtStep(1).Truncated(), noProperties},
 		{"liveness, another graph", nextGraph(liveness), noProperties},
 	} {
 		if got := analysis.Replay(c.at).Summary(); got != c.want {
@@ -87,7 +87,7 @@ func TestFindingAppliesOnlyToItsState(t *testing.T) {
 		if got := run.Violations(step); len(got) != want {
 			t.Errorf("step %d has the violations %v, want %d", step, got, want)
 		}
-		if step > 0 && slices.ContainsFunc(run.Peek(step-1, inc).Verdicts, engine.PropertyStatus.Defect) != (want > 0) {
+		if step > 0 && slices.ContainsFunc(run.Peek(step-1, inc).Properties, engine.PropertyStatus.IsRequiredViolation) != (want > 0) {
 			t.Errorf("Peek finds a defect in step %d: %v, want %v as in the replay", step, want <= 0, want > 0)
 		}
 	}

@@ -19,7 +19,7 @@ func (ext *ExtendedRun) Counter() *replicas.Counter { return ext.counter }
 func (ext *ExtendedRun) newComparison() *replicas.Run {
 	var recovered []int
 	for n, step := range ext.steps {
-		if step.outcome == Healed {
+		if step.outcome == Recovered {
 			recovered = append(recovered, n)
 		}
 	}
@@ -41,20 +41,20 @@ func (ext *ExtendedRun) EndsDiverged() (hasDiverged, ok bool) {
 // Convergence returns the step at which pages announce that the replicas have converged, or -1. It is -1 unless the
 // run ends well. By that step the patch has taken effect, if it ever does. From that step on, all replicas are up,
 // and neither the diagram's data nor the model's own comparison shows a difference. For a model without
-// [interleave/engine/scene.Data], the step is Marks.Agree.
+// [interleave/engine/scene.Data], the step is Landmarks.Agree.
 func (ext *ExtendedRun) Convergence() int {
-	if ext.End != Well || ext.Sign(ext.Trace.Len()) != Good {
+	if ext.End != OK || ext.Sign(ext.Trace.Len()) != Good {
 		return -1
 	}
 	if !ext.Replicas().HasData() {
-		return ext.Marks.Agree
+		return ext.Landmarks.Agree
 	}
 	settled := ext.Replicas().SettledFrom()
 	differsAtEnd := resultOrZero(func() bool { return ext.Trace.ReplicasDiffer(ext.Trace.Len()) })
 	if settled < 0 || differsAtEnd {
 		return -1
 	}
-	return max(settled, ext.Marks.Acts, ext.Marks.Agree)
+	return max(settled, ext.Landmarks.Acts, ext.Landmarks.Agree)
 }
 
 // HasConverged reports whether a step is at or after the step that [ExtendedRun.Convergence] returns.

@@ -30,9 +30,9 @@ type VersionResults struct {
 // VersionResult is the answer of a [VersionResults] for one choice of versions.
 type VersionResult struct {
 	Ending
-	Setup engine.Setup
-	Of    *Result       // the run in this version; nil if the model panics
-	Panic *engine.Panic // that panic, or nil
+	Setup  engine.Setup
+	Result *Result       // the run in this version; nil if the model panics
+	Panic  *engine.Panic // that panic, or nil
 	// HasValidOrder is false if these versions do their work in another order, and the run's events cannot all be put into
 	// that order. The values of Of then say nothing about the versions. It is also false after a panic.
 	HasValidOrder bool
@@ -52,8 +52,8 @@ func (r *Result) InEachVersion(asksEnding bool) *VersionResults {
 	g.fill(isOpen)
 	g.shareLargerSearch()
 	for i := range g.Versions {
-		if b := &g.Versions[i]; b.Of != nil && b.Outlook != nil {
-			_ = engine.Contain(func() { b.Ending = b.ownOutlook() })
+		if b := &g.Versions[i]; b.Result != nil && b.Outlook != nil {
+			_ = engine.CatchPanic(func() { b.Ending = b.ownOutlook() })
 		}
 	}
 	return g
@@ -63,9 +63,9 @@ func (r *Result) InEachVersion(asksEnding bool) *VersionResults {
 // a run waits for a crashed node in every version, so the box does not mention that wait. But a box with a caveat
 // claims only that this run has no failure, and so must say that the run has not ended.
 func (r VersionResult) ownOutlook() Ending {
-	a := r.Of
+	a := r.Result
 	o := r.Outlook
-	f := r.Of.Extended
+	f := r.Result.Extended
 	isOwnWait := o.Conclusion.Kind == CannotFail && a.isOwnWait()
 	needsSetting := f.finalWait().holds && f.awaited.needsSetting
 	if o.proof != nil && o.Panic == nil {
@@ -96,7 +96,7 @@ func (r VersionResult) ownOutlook() Ending {
 
 // isUnpatchedProven reports whether a stored search shows that the unpatched version cannot fail in r's settings.
 func (r *Result) isUnpatchedProven() bool {
-	o := r.UnderRole(engine.SetupUnpatched).Outlook()
+	o := r.WithRole(engine.SetupUnpatched).Outlook()
 	return o != nil && o.proof != nil && o.proof.isSetupSafe
 }
 
@@ -112,29 +112,29 @@ func (r *Result) newVersionResults(setups []engine.Setup, givesEndings bool) (g 
 	}
 	for _, setup := range setups {
 		b := VersionResult{Setup: setup}
-		b.Panic = engine.Contain(func() {
-			b.Of = consider(r.inBox(setup))
+		b.Panic = engine.CatchPanic(func() {
+			b.Result = consider(r.inBox(setup))
 			b.HasValidOrder = r.canReorderFor(setup)
 		})
 		g.Versions = append(g.Versions, b)
 	}
-	if unpatched := r.UnderRole(engine.SetupUnpatched); !g.GivesEndings && unpatched != nil && unpatched != g.Versions[0].Of {
+	if unpatched := r.WithRole(engine.SetupUnpatched); !g.GivesEndings && unpatched != nil && unpatched != g.Versions[0].Result {
 		consider(unpatched)
 	}
 	return g, isOpen
 }
 
-// prepareOutlooks tells the source which searches the boxes are about to ask for. A panic of the model is left to fill,
+// prepareOutlooks tells the backend which searches the boxes are about to ask for. A panic of the model is left to fill,
 // which meets it again and knows whose box it belongs to.
 func (r *VersionResults) prepareOutlooks() {
-	_ = engine.Contain(func() {
+	_ = engine.CatchPanic(func() {
 		var queries []OutlookQuery
 		for _, b := range r.Versions {
-			if b.Of != nil && b.Of.hasOutlook() {
-				queries = append(queries, b.Of.outlookQuery())
+			if b.Result != nil && b.Result.hasOutlook() {
+				queries = append(queries, b.Result.outlookQuery())
 			}
 		}
-		r.of.source.Prepare(queries)
+		r.of.backend.Prepare(queries)
 	})
 }
 
@@ -150,17 +150,17 @@ func (r *VersionResults) fill(isOpen bool) {
 				Outcome:    a.Extended.End,
 				Conclusion: Conclusion{Kind: SearchPending},
 				IsPending:  true,
-				Rejected:   a.At.Setup.Rejected(),
+				Rejected:   a.Address.Setup.Rejected(),
 			}
 		}
 		return a.outlookAsEnding(a.outlookOfReportedBug())
 	}
 	for i := range r.Versions {
 		if b := &r.Versions[i]; b.Panic == nil {
-			b.Panic = engine.Contain(func() { b.Ending = answer(b.Of) })
+			b.Panic = engine.CatchPanic(func() { b.Ending = answer(b.Result) })
 		}
 		if b := &r.Versions[i]; b.Panic != nil {
-			b.Of = nil
+			b.Result = nil
 			b.HasValidOrder = false
 		}
 	}
@@ -170,19 +170,19 @@ func (r *VersionResults) fill(isOpen bool) {
 // announceCounterexamples chooses the counterexample that each box announces, and the one that Next follows.
 func (r *VersionResults) announceCounterexamples() {
 	r.exchangeCounterexamples()
-	if r.of.shownStep() == r.of.Extended.Own {
+	if r.of.shownStep() == r.of.Extended.StepsBeforeTail {
 		r.Counterexample = r.ownBox().announcedCounterexample()
 	}
 }
 
 // ownBox returns the box of the run's own versions.
 func (r *VersionResults) ownBox() VersionResult {
-	return r.Versions[slices.IndexFunc(r.Versions, func(b VersionResult) bool { return b.Setup == r.of.At.Setup })]
+	return r.Versions[slices.IndexFunc(r.Versions, func(b VersionResult) bool { return b.Setup == r.of.Address.Setup })]
 }
 
 // boxSetups returns the setups of the boxes of a [VersionResults].
 func (r *Result) boxSetups() []engine.Setup {
-	own := r.At.Setup
+	own := r.Address.Setup
 	unpatched, _ := compare.PlainRole(own, engine.SetupUnpatched)
 	patched, hasPatch := compare.PlainRole(own, engine.SetupPatched)
 	if !hasPatch || patched == unpatched {
@@ -198,20 +198,20 @@ func (r *Result) boxSetups() []engine.Setup {
 }
 
 // isSettled reports whether the run's result is already certain: it has failed, must fail, or is infeasible.
-// isPending is true if only a search can tell, and the source has declined that search.
+// isPending is true if only a search can tell, and the backend has declined that search.
 func (r *Result) isSettled() (isSettled, isPending bool) {
 	needsSearch := func() bool {
 		return r.Extended.isEndPending() || r.Extended.IsPending && !r.Extended.IsKnown(r.shownStep())
 	}
 	settled := func() bool {
 		f := r.Extended
-		now := r.Extended.At(r.shownStep())
-		fails := f.End == Failed || f.End == Healed || now == Decided
-		isInfeasible := f.End == Unfit || now == Unfit
+		now := r.Extended.OutcomeAt(r.shownStep())
+		fails := f.End == Failed || f.End == Recovered || now == Inevitable
+		isInfeasible := f.End == Infeasible || now == Infeasible
 		return fails || isInfeasible
 	}
 	if !settled() && needsSearch() {
-		r.ensureDecidedSteps()
+		r.ensureInevitableSteps()
 	}
 	return settled(), !settled() && needsSearch()
 }
@@ -221,8 +221,8 @@ func (r *Result) isSettled() (isSettled, isPending bool) {
 func (r *VersionResults) endingOf(a *Result) Ending {
 	e := r.endingBesideOther(a)
 	e.Conclusion.IsRegression = false
-	unpatched := a.UnderRole(engine.SetupUnpatched)
-	if e.Outcome == Well && unpatched != nil && !unpatched.Extended.EndsBadly() {
+	unpatched := a.WithRole(engine.SetupUnpatched)
+	if e.Outcome == OK && unpatched != nil && !unpatched.Extended.EndsBadly() {
 		return a.Extended.Ending(unpatched.Extended)
 	}
 	return e
@@ -234,14 +234,14 @@ func (r *VersionResults) endingOf(a *Result) Ending {
 func (r *VersionResults) endingBesideOther(a *Result) Ending {
 	e := a.RunEnding()
 	for _, other := range r.Versions {
-		if other.Of == nil || other.Of == a {
+		if other.Result == nil || other.Result == a {
 			continue
 		}
 		switch {
-		case e.Conclusion.Kind == RunFails && other.Of.Extended.violates(a.Extended.EndingProperty()):
+		case e.Conclusion.Kind == RunFails && other.Result.Extended.violates(a.Extended.EndingProperty()):
 			return a.Extended.Ending(nil)
-		case e.Outcome == Unfit && other.Of.Extended.End != Unfit:
-			return a.Extended.endingAs(Well, nil)
+		case e.Outcome == Infeasible && other.Result.Extended.End != Infeasible:
+			return a.Extended.endingAs(OK, nil)
 		}
 	}
 	return e
@@ -259,7 +259,7 @@ func (r *VersionResults) Explain(property string) Explanation {
 	step := a.shownStep()
 	isAhead := f.steps[step].failure < 0 || step < f.endingStep()
 	showsTheBugNow := f.causesFailure(step) && !f.isOtherProblem(step)
-	followsBoxes := f.Own > 0 && isAhead && !showsTheBugNow
+	followsBoxes := f.StepsBeforeTail > 0 && isAhead && !showsTheBugNow
 	if property == "" && followsBoxes {
 		e, ok = r.explainBoxes()
 	}
@@ -284,7 +284,7 @@ func (r VersionResult) describeRiskBeside(e Explanation) string {
 		return ""
 	}
 	var why Why
-	risk := r.Of.Extended.describeRisk(r.Outlook.Property)
+	risk := r.Result.Extended.describeRisk(r.Outlook.Property)
 	if path := r.announcedCounterexample(); path != nil {
 		why = path.Extended.Why(r.Outlook.Property)
 	}
@@ -300,35 +300,35 @@ func (r VersionResult) describeRiskBeside(e Explanation) string {
 // explainBoxes explains the first failure that a box names. It tries the box of the run's own versions
 // first. It returns false if no box names a failure.
 func (r *VersionResults) explainBoxes() (Explanation, bool) {
-	others := slices.DeleteFunc(slices.Clone(r.Versions), func(b VersionResult) bool { return b.Setup == r.of.At.Setup })
+	others := slices.DeleteFunc(slices.Clone(r.Versions), func(b VersionResult) bool { return b.Setup == r.of.Address.Setup })
 	for _, b := range slices.Insert(others, 0, r.ownBox()) {
 		var e Explanation
 		switch property := b.failureProperty(); {
 		case property == "":
 			continue
 		case b.Outlook == nil:
-			e = b.Of.Explain(property)
+			e = b.Result.Explain(property)
 		default:
 			path := b.announcedCounterexample()
 			if path == nil {
 				continue
 			}
-			e = path.explainRun("", b.Of.shownStep())
+			e = path.explainRun("", b.Result.shownStep())
 			if path != r.Counterexample {
 				e.Patched = nil // the patch would act in a run that the timeline does not show
 			}
-			f := b.Of.Extended
+			f := b.Result.Extended
 			tailFails := f.End == Open && f.endingStep() >= 0
-			counterexampleLeavesTail := !f.Schedule.HasPrefix(path.At.Schedule)
+			counterexampleLeavesTail := !f.Schedule.HasPrefix(path.Address.Schedule)
 			if tailFails && counterexampleLeavesTail && e.FailureStep >= 0 {
 				alone := f.describeViolation(f.momentAt(f.endingStep(), f.endingStep()))
 				// Without this sentence, the reader would think that only the counterexample fails.
 				e.Lines[1].Text += " " + fmt.Sprintf(sayAloneToo, alone)
 			}
 		}
-		if b.Of != r.of {
+		if b.Result != r.of {
 			e.Version = sentences.SetupVersions(b.Setup)
-			if e.Patched == b.Of { // here the patched run is the one that fails, so it cannot be offered as the fix
+			if e.Patched == b.Result { // here the patched run is the one that fails, so it cannot be offered as the fix
 				e.Patched = nil
 			}
 		}
@@ -340,10 +340,10 @@ func (r *VersionResults) explainBoxes() (Explanation, bool) {
 // failureProperty returns the property whose violation the box names, or "".
 func (r VersionResult) failureProperty() string {
 	switch {
-	case r.Of == nil || r.IsPending:
+	case r.Result == nil || r.IsPending:
 		return ""
 	case r.Outlook != nil:
 		return r.Outlook.Property
 	}
-	return r.Of.Extended.EndingProperty()
+	return r.Result.Extended.EndingProperty()
 }

@@ -17,48 +17,48 @@ func checkVersions(t *testing.T, a *analysis.Result, counts map[any]int) {
 	hasFailed := false
 	for _, box := range g.Versions {
 		if (box.Outlook == nil) != g.GivesEndings || box.IsPending || box.Conclusion.String() == "" {
-			t.Errorf("%s gives endings: %v, but has the box %+v", a.At, g.GivesEndings, box.Ending)
+			t.Errorf("%s gives endings: %v, but has the box %+v", a.Address, g.GivesEndings, box.Ending)
 		}
-		hasFailed = hasFailed || box.Of.Extended.End == analysis.Failed || box.Of.Extended.End == analysis.Healed
+		hasFailed = hasFailed || box.Result.Extended.End == analysis.Failed || box.Result.Extended.End == analysis.Recovered
 	}
 	if g.GivesEndings {
 		counts["endings"]++
 		if g.Counterexample != nil {
-			t.Errorf("%s gives endings and follows a counterexample, want only the endings", a.At)
+			t.Errorf("%s gives endings and follows a counterexample, want only the endings", a.Address)
 		}
 		return
 	}
-	o := g.Versions[slices.IndexFunc(g.Versions, func(b analysis.VersionResult) bool { return b.Of == a })].Outlook
+	o := g.Versions[slices.IndexFunc(g.Versions, func(b analysis.VersionResult) bool { return b.Result == a })].Outlook
 	counts["outlooks"]++
 	if hasFailed || (g.Counterexample != nil) != (o.Failure == analysis.FailurePossible) {
 		t.Fatalf("%s has the outlook %q, fails: %v, follows a counterexample: %v, want false and %v",
-			a.At, o.Failure, hasFailed, g.Counterexample != nil, o.Failure == analysis.FailurePossible)
+			a.Address, o.Failure, hasFailed, g.Counterexample != nil, o.Failure == analysis.FailurePossible)
 	}
 	if g.Counterexample == nil {
 		return
 	}
 	counts["way"]++
 	f := g.Counterexample.Extended
-	own := len(a.At.Schedule)
-	got := f.Schedule[:f.Own]
-	if want := slices.Concat(a.At.Schedule, o.Counterexample); !slices.Equal(got, want) {
-		t.Errorf("%s: Next follows %v, want the run and its announced counterexample %v", a.At, got, want)
+	own := len(a.Address.Schedule)
+	got := f.Schedule[:f.StepsBeforeTail]
+	if want := slices.Concat(a.Address.Schedule, o.Counterexample); !slices.Equal(got, want) {
+		t.Errorf("%s: Next follows %v, want the run and its announced counterexample %v", a.Address, got, want)
 	}
-	if want := own + len(o.Counterexample); f.Marks.Failure != want {
-		t.Errorf("%s: Next leads to a failure at step %d, want step %d as announced", a.At, f.Marks.Failure, want)
-	} else if got := f.PropertyAt(f.Marks.Failure); got != o.Property {
-		t.Errorf("%s: Next leads to a violation of %q, want %q as announced", a.At, got, o.Property)
+	if want := own + len(o.Counterexample); f.Landmarks.Failure != want {
+		t.Errorf("%s: Next leads to a failure at step %d, want step %d as announced", a.Address, f.Landmarks.Failure, want)
+	} else if got := f.PropertyAt(f.Landmarks.Failure); got != o.Property {
+		t.Errorf("%s: Next leads to a violation of %q, want %q as announced", a.Address, got, o.Property)
 	}
 	towardsFailure := []analysis.Label{analysis.CausesFailure, analysis.MakesFailureInevitable, analysis.BeginsCounterexample}
 	if label := o.Labels[f.Schedule[own]]; !slices.Contains(towardsFailure, label) {
-		t.Errorf("%s: the event of Next has the label %q, want one of %q", a.At, label, towardsFailure)
+		t.Errorf("%s: the event of Next has the label %q, want one of %q", a.Address, label, towardsFailure)
 	}
 }
 
 // checkOneDecidingStep checks that the flag, the line and the explanation name the same step.
 func checkOneDecidingStep(t *testing.T, f *analysis.ExtendedRun, counts map[any]int) {
 	t.Helper()
-	flagged := flagOf(f, analysis.FlagDecided).Step
+	flagged := flagOf(f, analysis.FlagInevitable).Step
 	for n := range f.Trace.Steps {
 		if n != flagged && strings.Contains(f.Now(n), "decided") {
 			t.Errorf("%v: step %d says %q, but the flag is at %d", f.Schedule, n, f.Now(n), flagged)
@@ -68,7 +68,7 @@ func checkOneDecidingStep(t *testing.T, f *analysis.ExtendedRun, counts map[any]
 		return
 	}
 	counts["flag"]++
-	if flagged != f.Why(f.PropertyAt(f.Marks.Failure)).Deciding {
+	if flagged != f.Why(f.PropertyAt(f.Landmarks.Failure)).Deciding {
 		t.Errorf("%v: the flag is at step %d, which does not make the first failure inevitable", f.Schedule, flagged)
 	}
 }
@@ -112,7 +112,7 @@ func TestQuestionOfTheBoxesAndCounterexampleOfNext(t *testing.T) {
 		g := verdict.Of(a)
 		path := ""
 		if g.Counterexample != nil {
-			path = a.At.Scenario.Codes(g.Counterexample.At.Schedule[a.At.Step:])
+			path = a.Address.Scenario.Codes(g.Counterexample.Address.Schedule[a.Address.Step:])
 		}
 		if g.GivesEndings != c.givesEndings || path != c.path {
 			t.Errorf("%s gives endings: %v, and follows %q; want %v and %q", c.link, g.GivesEndings, path, c.givesEndings, c.path)
@@ -121,7 +121,7 @@ func TestQuestionOfTheBoxesAndCounterexampleOfNext(t *testing.T) {
 }
 
 func TestNextFollowsTheTailUntilTheSearchEnds(t *testing.T) {
-	g := verdict.Of(analysis.Analyze(analysis.Replaying(), result(t, beforeEviction).At))
+	g := verdict.Of(analysis.Analyze(analysis.ReplayOnly(), result(t, beforeEviction).Address))
 	if g.Counterexample != nil || !g.Versions[0].IsPending || !g.Versions[1].IsPending {
 		t.Errorf("without a search the version results are %+v", g)
 	}
@@ -149,7 +149,7 @@ func TestActingVersionIsNamed(t *testing.T) {
 	} {
 		a := result(t, link)
 		want := "the patch"
-		for _, o := range a.At.Scenario.Switches[0].Choices {
+		for _, o := range a.Address.Scenario.Switches[0].Choices {
 			if !isPatch && o.Key == "cache-over-db" {
 				want = o.Title
 			}
@@ -173,9 +173,9 @@ func TestFlagDecidesTheFailureThatIsExplained(t *testing.T) {
 		"hdds-16810?v=d1.release.d2.release.d3.release.d1-start.4.d3-start.1.damage.on&e=dm1-00-x":     -1,
 	} {
 		f := result(t, link).Extended
-		if got := flagOf(f, analysis.FlagDecided).Step; got != want || f.Marks.Decided != 0 {
+		if got := flagOf(f, analysis.FlagInevitable).Step; got != want || f.Landmarks.Inevitable != 0 {
 			t.Errorf("%s has the flag at step %d, want %d; a failure is inevitable from step %d",
-				link, got, want, f.Marks.Decided)
+				link, got, want, f.Landmarks.Inevitable)
 		}
 	}
 }
@@ -183,7 +183,7 @@ func TestFlagDecidesTheFailureThatIsExplained(t *testing.T) {
 func TestWhyNamesTheFailureThatThePatchLeaves(t *testing.T) {
 	a := result(t, "hdds-13086?e=rq1.dp1.mv4.rq1.dp1.p1.p1")
 	e := a.Explain("")
-	patched := endingBox(a.UnderRole(engine.SetupPatched))
+	patched := endingBox(a.WithRole(engine.SetupPatched))
 	failure := patched.Conclusion.Detail
 	if patched.Sign != analysis.Bad {
 		t.Errorf("the patched run ends %q, want the sign %s", patched, analysis.Bad)
@@ -207,15 +207,15 @@ func TestWrongAnswerDoesNotHeal(t *testing.T) {
 	} {
 		a := result(t, link)
 		e := a.RunEnding()
-		flag := flagOf(a.Extended, analysis.FlagHealed)
-		if e.Outcome != analysis.Healed {
-			t.Errorf("%s has the outcome %q, want %q", link, e.Outcome, analysis.Healed)
+		flag := flagOf(a.Extended, analysis.FlagRecovered)
+		if e.Outcome != analysis.Recovered {
+			t.Errorf("%s has the outcome %q, want %q", link, e.Outcome, analysis.Recovered)
 		}
 		if got := e.Conclusion.Recovers; got != heals {
 			t.Errorf("%s: the ending %q recovers: %v, want %v", link, e.Conclusion, got, heals)
 		}
 		if flag.Step < 0 {
-			t.Errorf("%s has no flag of the kind %q, want one", link, analysis.FlagHealed)
+			t.Errorf("%s has no flag of the kind %q, want one", link, analysis.FlagRecovered)
 		}
 	}
 }
@@ -223,7 +223,7 @@ func TestWrongAnswerDoesNotHeal(t *testing.T) {
 func TestDiskFaultIsNotThisBug(t *testing.T) {
 	for _, box := range verdict.Of(result(t, "hdds-16810?v=d1-start.4.damage.on&e=dm1-11-m")).Boxes {
 		if !box.Conclusion.IsOtherProblem || box.Sign != analysis.Bad {
-			t.Errorf("%s ends %q, want the sign %s for another problem", box.Setup.Words(), box.Conclusion, analysis.Bad)
+			t.Errorf("%s ends %q, want the sign %s for another problem", box.Setup.Label(), box.Conclusion, analysis.Bad)
 		}
 	}
 }
@@ -247,7 +247,7 @@ func TestLinesOfWhy(t *testing.T) {
 // TestSpentBoundIsNoSafety crashes the wrong member, which only spends the one crash.
 func TestSpentBoundIsNoSafety(t *testing.T) {
 	before := result(t, "etcd-13766?p=report&k=9")
-	crash, _ := before.At.Scenario.Schedule("x1")
+	crash, _ := before.Address.Scenario.Schedule("x1")
 	earlier := before.Outlook()
 	if earlier.Failure != analysis.FailurePossible {
 		t.Errorf("before the crash the outlook is %q, want %q", earlier.Failure, analysis.FailurePossible)
@@ -256,7 +256,7 @@ func TestSpentBoundIsNoSafety(t *testing.T) {
 		t.Errorf("the crash has the label %q, want none", got)
 	}
 
-	g := verdict.Of(resultOf(before.At.Setup, slices.Concat(before.At.Schedule[:9], crash)))
+	g := verdict.Of(resultOf(before.Address.Setup, slices.Concat(before.Address.Schedule[:9], crash)))
 	unpatched := g.Versions[0].Outlook
 	if unpatched.Failure != analysis.FailureImpossible {
 		t.Errorf("unpatched, the outlook after the crash is %q, want %q", unpatched.Failure, analysis.FailureImpossible)
@@ -284,10 +284,10 @@ func TestHaltedSystemGetsNoTick(t *testing.T) {
 	} {
 		a := result(t, link)
 		for _, box := range verdict.Of(a).Boxes {
-			f := box.Of.Extended
-			signs := []analysis.Sign{box.Sign, endingBox(box.Of).Sign, f.Sign(f.Trace.Len())}
+			f := box.Result.Extended
+			signs := []analysis.Sign{box.Sign, endingBox(box.Result).Sign, f.Sign(f.Trace.Len())}
 			if !endsHalted(f) || slices.Contains(signs, analysis.Good) {
-				t.Errorf("%s, %s: halted: %v, with the signs %q, want it halted and no tick", link, box.Setup.Words(), endsHalted(f), signs)
+				t.Errorf("%s, %s: halted: %v, with the signs %q, want it halted and no tick", link, box.Setup.Label(), endsHalted(f), signs)
 			}
 		}
 	}
@@ -296,7 +296,7 @@ func TestHaltedSystemGetsNoTick(t *testing.T) {
 // TestGoodEndingSaysWhatWasAvoided has a run in which one OM never gets to DeleteBucket.
 func TestGoodEndingSaysWhatWasAvoided(t *testing.T) {
 	a := result(t, "hdds-17458?v=reader.on.crash.on&e=cx2.cx1.rs2.rs1.a2.a2.cx1.a2.cx2.rs1.a1.rs2.cx1.cx2.rs1.a1.cx1.rs2.a2.s2.a2.a2.f2.a2")
-	if e := endingBox(a.UnderRole(engine.SetupPatched)); e.Sign != analysis.Good || e.Conclusion.String() != "No OM answers wrongly" {
+	if e := endingBox(a.WithRole(engine.SetupPatched)); e.Sign != analysis.Good || e.Conclusion.String() != "No OM answers wrongly" {
 		t.Errorf("the patched run ends %q, want the sign %s and %q", e, analysis.Good, "No OM answers wrongly")
 	}
 }
@@ -307,7 +307,7 @@ func TestWhyExplainsTheAnnouncedFailure(t *testing.T) {
 		a := result(t, link)
 		e := a.InEachVersion(false).Explain("")
 		o := a.Outlook()
-		if o.Property == "" || e.Property != o.Property || e.FailureStep != a.At.Step+len(o.Counterexample) {
+		if o.Property == "" || e.Property != o.Property || e.FailureStep != a.Address.Step+len(o.Counterexample) {
 			t.Errorf("%s announces %s in %d steps, but explains %s at step %d", link, o.Property, len(o.Counterexample), e.Property, e.FailureStep)
 		}
 	}
@@ -336,7 +336,7 @@ func TestUnearnedTicks(t *testing.T) {
 			if box.Sign == analysis.Good {
 				t.Errorf("%s has the box %q, want no tick", link, box.Ending)
 			}
-			if box.Of == a && box.Conclusion.Kind != want {
+			if box.Result == a && box.Conclusion.Kind != want {
 				t.Errorf("%s: the box %q has the ConclusionKind %d, want %d", link, box.Ending, box.Conclusion.Kind, want)
 			}
 		}
@@ -350,7 +350,7 @@ func TestWhySaysNoMoreThanItShould(t *testing.T) {
 	// Only the unpatched box has a counterexample, so the step belongs to that run.
 	mixed := result(t, "hdds-17458?v=om1.cache-over-db.om2.wait.reader.on&e=a1.s1.f1.a2.a1")
 	e := verdict.Of(mixed).Explain("")
-	if e.Of.At.Setup == mixed.At.Setup || e.Lines[1].Step != e.Of.Extended.Marks.Failure {
-		t.Errorf("it names step %d of %s, want the failure of the unpatched counterexample", e.Lines[1].Step, e.Of.At)
+	if e.Of.Address.Setup == mixed.Address.Setup || e.Lines[1].Step != e.Of.Extended.Landmarks.Failure {
+		t.Errorf("it names step %d of %s, want the failure of the unpatched counterexample", e.Lines[1].Step, e.Of.Address)
 	}
 }

@@ -80,7 +80,7 @@ func TestEndingsOfTheReports(t *testing.T) {
 	} {
 		unpatched := searched(t, c.id+"?p=report")
 		setup, _ := counterpart(unpatched.Setup)
-		patched := withSearches(analysis.Extend(nil, setup, unpatched.Schedule[:unpatched.Own]))
+		patched := withSearches(analysis.Extend(nil, setup, unpatched.Schedule[:unpatched.StepsBeforeTail]))
 		var got []string
 		for _, box := range verdict.OfEnding(result(t, c.id+"?p=report")).Boxes {
 			got = append(got, string(box.Sign)+" "+box.Conclusion.String())
@@ -88,7 +88,7 @@ func TestEndingsOfTheReports(t *testing.T) {
 		if want := []string{c.unpatched, c.patched}; !slices.Equal(got, want) {
 			t.Errorf("%s ends %q, want %q", c.id, got, want)
 		}
-		marks := [3]int{unpatched.Marks.Decided, unpatched.Marks.Failure, patched.Marks.Acts}
+		marks := [3]int{unpatched.Landmarks.Inevitable, unpatched.Landmarks.Failure, patched.Landmarks.Acts}
 		if want := [3]int{c.decided, c.failure, c.acts}; marks != want {
 			t.Errorf("%s is bound to fail, fails and is patched at %v, want %v", c.id, marks, want)
 		}
@@ -111,11 +111,11 @@ func TestEndingsOfTheReports(t *testing.T) {
 			continue
 		}
 		well := analysis.Extend(nil, unpatched.Setup, escape)
-		if well.Marks.Failure >= 0 {
-			t.Errorf("%s: the escape %v fails at step %d, want no failure", c.id, escape, well.Marks.Failure)
+		if well.Landmarks.Failure >= 0 {
+			t.Errorf("%s: the escape %v fails at step %d, want no failure", c.id, escape, well.Landmarks.Failure)
 		}
-		if well.Marks.Unfit >= 0 {
-			t.Errorf("%s: the escape %v is infeasible at step %d, want every step to happen", c.id, escape, well.Marks.Unfit)
+		if well.Landmarks.Infeasible >= 0 {
+			t.Errorf("%s: the escape %v is infeasible at step %d, want every step to happen", c.id, escape, well.Landmarks.Infeasible)
 		}
 		prefix := escape[:from]
 		if want := unpatched.Schedule[:from]; !slices.Equal(prefix, want) {
@@ -135,31 +135,31 @@ func TestSignOfAnEnding(t *testing.T) {
 		link string
 		want ending
 	}{
-		{"hdds-17458?v=om1.wait.om2.wait", ending{Outcome: analysis.Well, MissesBug: true}},
-		{"hdds-17458?v=om1.wait.om2.wait&e=a2.a2.a2.a2", ending{Outcome: analysis.Well}}, // unpatched it is only open
+		{"hdds-17458?v=om1.wait.om2.wait", ending{Outcome: analysis.OK, MissesBug: true}},
+		{"hdds-17458?v=om1.wait.om2.wait&e=a2.a2.a2.a2", ending{Outcome: analysis.OK}}, // unpatched it is only open
 		{"hdds-17458?e=a2.a2.a2.a2", ending{Outcome: analysis.Open, Sign: analysis.Warning}},
-		{"hdds-17458?p=control", ending{Outcome: analysis.Well, MissesBug: true}},
-		{"hdds-17458?p=limit-paused", ending{Outcome: analysis.Well}}, // it waits
-		{"hdds-16832?p=control", ending{Outcome: analysis.Dormant, Sign: analysis.Warning}},
-		{"hdds-16832?v=a.add-always.b.add-always.c.add-always&p=control", ending{Outcome: analysis.Well, Sign: analysis.Good}},
+		{"hdds-17458?p=control", ending{Outcome: analysis.OK, MissesBug: true}},
+		{"hdds-17458?p=limit-paused", ending{Outcome: analysis.OK}}, // it waits
+		{"hdds-16832?p=control", ending{Outcome: analysis.Latent, Sign: analysis.Warning}},
+		{"hdds-16832?v=a.add-always.b.add-always.c.add-always&p=control", ending{Outcome: analysis.OK, Sign: analysis.Good}},
 		{"hdds-16832?p=limit", ending{Outcome: analysis.Failed, Sign: analysis.Bad}}, // om1 has no patch
 		{"hdds-16832?p=limit-waiting", ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "limit-waiting"}},
 		{
 			"hdds-17579?v=om1.term-check.om2.term-check.om3.term-check&p=follower-read",
-			ending{Outcome: analysis.Healed, Sign: analysis.Bad, Limit: "limit-follower"},
+			ending{Outcome: analysis.Recovered, Sign: analysis.Bad, Limit: "limit-follower"},
 		},
-		{"hdds-16804?p=limit", ending{Outcome: analysis.Healed, Sign: analysis.Bad, Limit: "limit"}},
-		{"hdds-16804?v=kinds.ec&p=report", ending{Outcome: analysis.Unfit, Fitting: "report-ec"}},
+		{"hdds-16804?p=limit", ending{Outcome: analysis.Recovered, Sign: analysis.Bad, Limit: "limit"}},
+		{"hdds-16804?v=kinds.ec&p=report", ending{Outcome: analysis.Infeasible, Fitting: "report-ec"}},
 		{
 			"hdds-16804?v=d1.term-in-key&p=shortest",
-			ending{Outcome: analysis.Well, Sign: analysis.Warning, Rejected: "two reconciliations of one container can run at once"},
+			ending{Outcome: analysis.OK, Sign: analysis.Warning, Rejected: "two reconciliations of one container can run at once"},
 		},
-		{"hdds-16810?p=patched-b", ending{Outcome: analysis.Well, Sign: analysis.Good}}, // the patch acts before a bound is reached
+		{"hdds-16810?p=patched-b", ending{Outcome: analysis.OK, Sign: analysis.Good}}, // the patch acts before a bound is reached
 		{"hdds-16810?p=limit-tree-race", ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "limit-tree-race"}},
-		{"hdds-17458?v=om1.wait.om2.wait.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.in1-2", ending{Outcome: analysis.Well, MissesBug: true}}, // om2 skips the entry
+		{"hdds-17458?v=om1.wait.om2.wait.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.in1-2", ending{Outcome: analysis.OK, MissesBug: true}}, // om2 skips the entry
 		{allCapped + "&p=b-min", ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "limit-order"}},
 		// Only the patch fails here, and this version does not act.
-		{"hdds-13086?p=turns", ending{Outcome: analysis.Well, MissesBug: true}},
+		{"hdds-13086?p=turns", ending{Outcome: analysis.OK, MissesBug: true}},
 		{"hdds-16810?p=gone", ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "gone"}},
 	} {
 		run := result(t, c.link)
@@ -173,10 +173,10 @@ func TestSignOfAnEnding(t *testing.T) {
 
 func TestEndingNamesTheGravestFailure(t *testing.T) {
 	f := searched(t, "hdds-16092?p=lost-blocks")
-	if got := f.PropertyAt(f.Marks.Failure); got != "agreement" {
+	if got := f.PropertyAt(f.Landmarks.Failure); got != "agreement" {
 		t.Errorf("the property at the first failure is %q, want agreement", got)
 	}
-	if got := f.PropertyAt(f.Own); got != "blocks-kept" {
+	if got := f.PropertyAt(f.StepsBeforeTail); got != "blocks-kept" {
 		t.Errorf("the property at the last step is %q, want blocks-kept", got)
 	}
 	if got := f.Ending(nil).Conclusion.String(); !strings.Contains(got, "blocks") {

@@ -18,7 +18,7 @@ func (r *VersionResults) Label(e engine.Event) Label {
 	if o == nil {
 		return 0
 	}
-	if o.IsStuck && f.At(step) == Decided {
+	if o.IsStuck && f.OutcomeAt(step) == Inevitable {
 		return 0 // the run gets stuck in any order, so the event that happens to come last is not to blame
 	}
 	label := o.Labels[e]

@@ -22,13 +22,13 @@ func (ext *ExtendedRun) findExemptions(replay Replayer) (all []exemption) {
 	if !ok || unpatched == ext.Setup || ext.MayUpgrade() {
 		return nil
 	}
-	for _, v := range replay(unpatched, nil).Steps[0].Verdicts {
+	for _, v := range replay(unpatched, nil).Steps[0].Properties {
 		property := ext.propertyIndex(v.Property)
 		if !v.Optional || property < 0 || ext.roles[property] != cause {
 			continue
 		}
 		for step := range ext.Trace.Steps {
-			if ext.isViolated(step, property) && ext.areUnpatched(ext.Trace.Steps[step].Verdicts[property].Cells, unpatched) {
+			if ext.isViolated(step, property) && ext.areUnpatched(ext.Trace.Steps[step].Properties[property].Cells, unpatched) {
 				all = append(all, exemption{step: step, property: property})
 			}
 		}
@@ -55,9 +55,9 @@ func (ext *ExtendedRun) exempt(exemptions []exemption) {
 		return
 	}
 	ext.Trace = withExemptions(ext.Trace, exemptions)
-	ext.Marks.Dormant = -1
-	ext.Marks.Failure = -1
-	ext.Marks.Healed = -1
+	ext.Landmarks.Latent = -1
+	ext.Landmarks.Failure = -1
+	ext.Landmarks.Recovered = -1
 	ext.judgeSteps()
 }
 
@@ -68,8 +68,8 @@ func withExemptions(t engine.Trace, exemptions []exemption) engine.Trace {
 	for _, x := range exemptions {
 		if x.step <= t.Len() {
 			step := &t.Steps[x.step]
-			step.Verdicts = slices.Clone(step.Verdicts)
-			step.Verdicts[x.property].Optional = true
+			step.Properties = slices.Clone(step.Properties)
+			step.Properties[x.property].Optional = true
 		}
 	}
 	return t
@@ -87,5 +87,5 @@ func (ext *ExtendedRun) applyExemptions(r *Run) {
 // hasLatentDefect reports whether a step has a latent defect of property i: the property describes a cause, the step
 // violates it, and it is required at that step.
 func (ext *ExtendedRun) hasLatentDefect(step, i int) bool {
-	return ext.roles[i] == cause && ext.isViolated(step, i) && !ext.Trace.Steps[step].Verdicts[i].Optional
+	return ext.roles[i] == cause && ext.isViolated(step, i) && !ext.Trace.Steps[step].Properties[i].Optional
 }

@@ -14,13 +14,13 @@ type Outcome string
 
 // The outcomes, spelled as in JSON. Where several apply to a step, the first one counts.
 const (
-	Failed  Outcome = "harm"    // the run has failed, and has not recovered
-	Decided Outcome = "decided" // a failure is inevitable if the system is left alone; only for a step, never for an ending
-	Healed  Outcome = "healed"  // the run has failed, and the data is right again
-	Dormant Outcome = "dormant" // there is a latent defect, but no failure
-	Unfit   Outcome = "unfit"   // nothing is violated, but no version can take one of the steps so far
-	Well    Outcome = "well"    // nothing is violated, and no failure is known to be inevitable
-	Open    Outcome = "open"    // the tail fails, but another order may not; only for an ending, never for a step
+	Failed     Outcome = "harm"    // the run has failed, and has not recovered
+	Inevitable Outcome = "decided" // a failure is inevitable if the system is left alone; only for a step, never for an ending
+	Recovered  Outcome = "healed"  // the run has failed, and the data is right again
+	Latent     Outcome = "dormant" // there is a latent defect, but no failure
+	Infeasible Outcome = "unfit"   // nothing is violated, but no version can take one of the steps so far
+	OK         Outcome = "well"    // nothing is violated, and no failure is known to be inevitable
+	Open       Outcome = "open"    // the tail fails, but another order may not; only for an ending, never for a step
 )
 
 // Sign is the symbol shown with a step or an ending.
@@ -36,25 +36,25 @@ const (
 
 // Landmarks are the key steps of a run and its tail. A field is -1 if there is no such step.
 type Landmarks struct {
-	Decided int // the step from which the first failure is inevitable
-	Dormant int // the first step with a latent defect
-	Failure int // the first step that fails
-	Healed  int // the first step at which the data is right again
-	Acts    int // the first step at which this version behaves differently from the unpatched one
-	Agree   int // the step from which the replicas agree again until the end
-	Unfit   int // the first step that no version can take
+	Inevitable int // the step from which the first failure is inevitable
+	Latent     int // the first step with a latent defect
+	Failure    int // the first step that fails
+	Recovered  int // the first step at which the data is right again
+	Acts       int // the first step at which this version behaves differently from the unpatched one
+	Agree      int // the step from which the replicas agree again until the end
+	Infeasible int // the first step that no version can take
 }
 
 // ExtendedRun is a run with its tail: what happens after its last step if the system is left alone.
 // It depends only on the setup and the schedule. Callers must not modify it.
 type ExtendedRun struct {
-	Setup    engine.Setup
-	Trace    engine.Trace    // the own steps, then the tail; an unmet liveness property is violated at the last step
-	Schedule engine.Schedule // the events of Trace
-	Own      int             // the number of the run's own steps, before the tail
-	Stop     Stop            // why the tail ends
-	End      Outcome         // while isPending, Open may still turn into Failed or Healed
-	Marks    Landmarks
+	Setup           engine.Setup
+	Trace           engine.Trace    // the own steps, then the tail; an unmet liveness property is violated at the last step
+	Schedule        engine.Schedule // the events of Trace
+	StepsBeforeTail int             // the number of the run's own steps, before the tail
+	Stop            Stop            // why the tail ends
+	End             Outcome         // while isPending, Open may still turn into Failed or Recovered
+	Landmarks       Landmarks
 	// IsPending is true if [ExtendedRun.Search] has something to add.
 	IsPending bool
 	Escape    Escape // set by Search
@@ -68,7 +68,7 @@ type ExtendedRun struct {
 	awaited   wait   // see findAwaited
 	// exemptions has the violations that pages do not count: see exemption.go.
 	exemptions []exemption
-	// actingVersion names the version that takes effect at Marks.Acts: "the patch", or a title in quotes.
+	// actingVersion names the version that takes effect at Landmarks.Acts: "the patch", or a title in quotes.
 	actingVersion string
 	// decisions has, for each property whose violation is a failure of this run, the step from which that
 	// violation was inevitable. Its keys are indexes into properties. Search sets it.
@@ -127,7 +127,7 @@ func (ext *ExtendedRun) complete(replay Replayer) *ExtendedRun {
 	ext.setEndOutcome()
 	ext.undone = resultOrZero(func() string { return ext.findUndoneWork(replay) })
 	ext.tryDeclarations()
-	ext.IsPending = ext.Marks.Failure > 0 || slices.ContainsFunc(ext.steps, func(s stepState) bool { return !s.isOutcomeFinal() })
+	ext.IsPending = ext.Landmarks.Failure > 0 || slices.ContainsFunc(ext.steps, func(s stepState) bool { return !s.isOutcomeFinal() })
 	return ext
 }
 
@@ -136,12 +136,12 @@ func (ext *ExtendedRun) complete(replay Replayer) *ExtendedRun {
 // start of its tail. It also returns nil if the tail was cut at its length limit.
 func (ext *ExtendedRun) Enter(schedule engine.Schedule) *ExtendedRun {
 	own := len(schedule)
-	entersTail := own > ext.Own && ext.Schedule.HasPrefix(schedule)
+	entersTail := own > ext.StepsBeforeTail && ext.Schedule.HasPrefix(schedule)
 	if !entersTail || ext.Stop == AtLengthLimit {
 		return nil
 	}
 	entered := *ext
-	entered.Own = own
+	entered.StepsBeforeTail = own
 	entered.derived = new(sync.Map)
 	entered.setEndOutcome()
 	return &entered
@@ -161,11 +161,11 @@ func newExtendedRun(setup engine.Setup, own engine.Trace, schedule engine.Schedu
 // no outcomes yet.
 func newExtendedRunWithoutTail(setup engine.Setup, own engine.Trace) *ExtendedRun {
 	return &ExtendedRun{
-		Setup:        setup,
-		Trace:        own,
-		Own:          own.Len(),
-		Marks:        Landmarks{-1, -1, -1, -1, -1, -1, -1},
-		declarations: newDeclarations(setup, own.Steps[0].Verdicts),
+		Setup:           setup,
+		Trace:           own,
+		StepsBeforeTail: own.Len(),
+		Landmarks:       Landmarks{-1, -1, -1, -1, -1, -1, -1},
+		declarations:    newDeclarations(setup, own.Steps[0].Properties),
 	}
 }
 
@@ -178,7 +178,7 @@ func (ext *ExtendedRun) leftAloneFrom(step int) *ExtendedRun {
 // resultOrZero returns the result of call, or the zero value if it panics. Pages then fall back on
 // default text, and the scenario's lint reports the panic.
 func resultOrZero[T any](call func() T) (result T) {
-	_ = engine.Contain(func() { result = call() })
+	_ = engine.CatchPanic(func() { result = call() })
 	return result
 }
 
@@ -190,7 +190,7 @@ func (ext *ExtendedRun) IsCause(property string) bool {
 
 // isViolated reports whether property i is violated at a step. It returns false for a negative step.
 func (ext *ExtendedRun) isViolated(step, i int) bool {
-	return step >= 0 && ext.Trace.Steps[step].Verdicts[i].Outcome == engine.Broken
+	return step >= 0 && ext.Trace.Steps[step].Properties[i].Result == engine.Violated
 }
 
 // firstViolationStep returns the first step that violates property i, or -1.
@@ -225,27 +225,27 @@ func (ext *ExtendedRun) causesFailure(step int) bool {
 	return does
 }
 
-// judgeSteps sets the outcome of each step, and Marks.Failure, Healed and Dormant, without a search.
+// judgeSteps sets the outcome of each step, and Landmarks.Failure, Recovered and Latent, without a search.
 // It also notes the steps from which the rest of the trace is a fair order without a failure.
 func (ext *ExtendedRun) judgeSteps() {
 	ext.steps = make([]stepState, len(ext.Trace.Steps))
-	now := stepState{outcome: Well, failure: -1}
+	now := stepState{outcome: OK, failure: -1}
 	for n := range ext.steps {
 		hasCause, hasFailure, causesFailure := ext.violatedKindsAt(n)
-		hasFailed := now.failure >= 0 // from then on, each step is either Failed or Healed
+		hasFailed := now.failure >= 0 // from then on, each step is either Failed or Recovered
 		switch {
 		case causesFailure && now.outcome != Failed:
 			now.outcome = Failed
 			now.failure = n
-			setIfUnset(&ext.Marks.Failure, n)
+			setIfUnset(&ext.Landmarks.Failure, n)
 		case now.outcome == Failed && !causesFailure && ext.isDataRestored(n, now.failure, hasFailure):
-			now.outcome = Healed
-			setIfUnset(&ext.Marks.Healed, n)
+			now.outcome = Recovered
+			setIfUnset(&ext.Landmarks.Recovered, n)
 		case !hasFailed && hasCause:
-			now.outcome = Dormant
-			setIfUnset(&ext.Marks.Dormant, n)
+			now.outcome = Latent
+			setIfUnset(&ext.Landmarks.Latent, n)
 		case !hasFailed:
-			now.outcome = Well
+			now.outcome = OK
 		}
 		ext.steps[n] = now
 	}
@@ -291,14 +291,14 @@ func (ext *ExtendedRun) fateFromNextStep(step int) fate {
 // setEndOutcome sets ext.End. A failure that occurs only in the tail gives [Open], because the tail is
 // just one of the possible orders.
 func (ext *ExtendedRun) setEndOutcome() {
-	own := ext.steps[ext.Own]
+	own := ext.steps[ext.StepsBeforeTail]
 	last := ext.steps[ext.Trace.Len()]
-	switch hasFailed := own.failure >= 0 || own.outcome == Decided; {
-	case hasFailed && last.outcome == Healed && !ext.loopCausesFailure():
-		ext.End = Healed
+	switch hasFailed := own.failure >= 0 || own.outcome == Inevitable; {
+	case hasFailed && last.outcome == Recovered && !ext.loopCausesFailure():
+		ext.End = Recovered
 	case hasFailed:
 		ext.End = Failed
-	case last.failure >= 0 || last.outcome == Decided:
+	case last.failure >= 0 || last.outcome == Inevitable:
 		ext.End = Open
 	default:
 		ext.End = last.outcome
@@ -307,24 +307,24 @@ func (ext *ExtendedRun) setEndOutcome() {
 
 func (s stepState) isOutcomeFinal() bool { return s.outcome == Failed || s.fate != unknown }
 
-// At returns the outcome of a step of the run or of its tail.
-func (ext *ExtendedRun) At(step int) Outcome { return ext.steps[step].outcome }
+// OutcomeAt returns the outcome of a step of the run or of its tail.
+func (ext *ExtendedRun) OutcomeAt(step int) Outcome { return ext.steps[step].outcome }
 
 // IsKnown reports whether the outcome of a step is final. If not, a failure may be unavoidable there
-// ([Decided]), but the search for that has not run yet or has reached its limit.
+// ([Inevitable]), but the search for that has not run yet or has reached its limit.
 func (ext *ExtendedRun) IsKnown(step int) bool { return ext.steps[step].isOutcomeFinal() }
 
 // Sign returns the sign of a step. It is ✕ if a failure has happened or is inevitable, even after a recovery, and ▲
-// for a latent defect. It is ✓ only for the last step of the run and its tail, if that step is [Well] and is not step
+// for a latent defect. It is ✓ only for the last step of the run and its tail, if that step is [OK] and is not step
 // 0. The system must also rest or loop there without having halted, in a version that the report does not reject.
 // Other steps have no sign.
 func (ext *ExtendedRun) Sign(step int) Sign {
-	switch outcome := ext.At(step); {
-	case outcome == Failed || outcome == Decided || outcome == Healed:
+	switch outcome := ext.OutcomeAt(step); {
+	case outcome == Failed || outcome == Inevitable || outcome == Recovered:
 		return Bad
-	case outcome == Dormant:
+	case outcome == Latent:
 		return Warning
-	case outcome == Well && ext.isLastStep(step) && ext.canVouchForEnd():
+	case outcome == OK && ext.isLastStep(step) && ext.canVouchForEnd():
 		return Good
 	}
 	return NoSign
@@ -347,29 +347,29 @@ func (ext *ExtendedRun) canVouchForEnd() bool {
 func (ext *ExtendedRun) isTailComplete() bool { return ext.Stop == AtRest || ext.Stop == InLoop }
 
 // passes reports whether the run and its tail have no failure.
-func (ext *ExtendedRun) passes() bool { return ext.Marks.Failure < 0 && ext.End != Unfit }
+func (ext *ExtendedRun) passes() bool { return ext.Landmarks.Failure < 0 && ext.End != Infeasible }
 
-// StepInto returns the given address of ext's run, moved to step. If step lies in the tail, the
+// AddressAt returns the given address of ext's run, moved to step. If step lies in the tail, the
 // events up to it become part of the run. step is capped at the tail's end and at
 // [address.MaxEvents].
-func (ext *ExtendedRun) StepInto(at address.Address, step int) address.Address {
+func (ext *ExtendedRun) AddressAt(at address.Address, step int) address.Address {
 	at.Tail = 0
 	step = min(step, ext.Trace.Len(), address.MaxEvents)
 	if step > len(at.Schedule) {
-		return at.Onto(ext.Schedule[:step:step], step)
+		return at.BranchTo(ext.Schedule[:step:step], step)
 	}
-	return at.At(step)
+	return at.AtStep(step)
 }
 
 // Failure returns the address of the first failure, with as much of the tail as leads there. It
 // returns false if there is no failure, or it lies beyond step [address.MaxEvents].
 func (ext *ExtendedRun) Failure() (address.Address, bool) {
-	step := ext.Marks.Failure
+	step := ext.Landmarks.Failure
 	if step < 0 || step > address.MaxEvents {
 		return address.Address{}, false
 	}
-	return address.Of(ext.Setup.Scenario(), ext.Setup, slices.Clip(ext.Schedule[:max(step, ext.Own)])).At(step), true
+	return address.Of(ext.Setup.Scenario(), ext.Setup, slices.Clip(ext.Schedule[:max(step, ext.StepsBeforeTail)])).AtStep(step), true
 }
 
 // EndsWell reports whether a replay has shown that the run ends without a failure.
-func (ext *ExtendedRun) EndsWell() bool { return ext.End == Well && ext.Sign(ext.Trace.Len()) == Good }
+func (ext *ExtendedRun) EndsWell() bool { return ext.End == OK && ext.Sign(ext.Trace.Len()) == Good }

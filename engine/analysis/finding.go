@@ -5,13 +5,13 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // traceWithCheckerFinding returns trace with one more verdict at each step, for the violation that
 // an external model checker reported with a state graph. Without one, trace is unchanged.
 func traceWithCheckerFinding(setup engine.Setup, trace engine.Trace) engine.Trace {
-	if recording.Of(setup.Scenario()).Finding == nil {
+	if traceinfo.Of(setup.Scenario()).Finding == nil {
 		return trace
 	}
 	steps := make([]engine.Step, len(trace.Steps))
@@ -27,7 +27,7 @@ func traceWithCheckerFinding(setup engine.Setup, trace engine.Trace) engine.Trac
 // unchanged.
 func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engine.Step {
 	step := trace.Steps[n]
-	finding := recording.Of(setup.Scenario()).Finding
+	finding := traceinfo.Of(setup.Scenario()).Finding
 	if finding == nil {
 		return step
 	}
@@ -35,27 +35,27 @@ func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engin
 		Property: cmp.Or(finding.Property, "finding"),
 		Title:    finding.Title,
 		Kind:     engine.KindAlways,
-		Outcome:  engine.Unknown,
+		Result:   engine.Unknown,
 	}
 	if isCheckerFindingAt(setup, trace, n) {
-		property.Outcome = engine.Broken
+		property.Result = engine.Violated
 		property.Reason = finding.Reason
 	}
 	isFinding := func(v engine.PropertyStatus) bool { return v.Property == finding.Property }
-	step.Verdicts = append(slices.DeleteFunc(slices.Clone(step.Verdicts), isFinding), property)
+	step.Properties = append(slices.DeleteFunc(slices.Clone(step.Properties), isFinding), property)
 	return step
 }
 
 // isCheckerFindingAt reports whether the violation that an external model checker reported lies
 // at step n of trace. The scenario must have such a Finding.
 func isCheckerFindingAt(setup engine.Setup, trace engine.Trace, n int) bool {
-	property := recording.Of(setup.Scenario()).Finding.Property
+	property := traceinfo.Of(setup.Scenario()).Finding.Property
 	if property == "" {
 		return n == trace.Len() && isCounterexample(setup, trace)
 	}
 	// The step's own verdict would stay "reached" after the run has left the state.
 	return slices.ContainsFunc(trace.Machine.Check(trace.Steps[n].State), func(v engine.PropertyStatus) bool {
-		return v.Property == property && v.Outcome == engine.Reached
+		return v.Property == property && v.Result == engine.Reached
 	})
 }
 
@@ -76,15 +76,15 @@ func isCounterexample(setup engine.Setup, trace engine.Trace) bool {
 // withoutBlame returns trace with unknown verdicts at its last step, if the file is cut. The step that violates the
 // property may be missing.
 func withoutBlame(s *engine.Scenario, trace engine.Trace) engine.Trace {
-	if !recording.Of(s).MayLackViolation() {
+	if !traceinfo.Of(s).MayLackViolation() {
 		return trace
 	}
 	trace.Steps = slices.Clone(trace.Steps)
 	last := &trace.Steps[trace.Len()]
-	last.Verdicts = slices.Clone(last.Verdicts)
-	for i := range last.Verdicts {
-		if v := &last.Verdicts[i]; v.Outcome == engine.Broken {
-			v.Outcome = engine.Unknown
+	last.Properties = slices.Clone(last.Properties)
+	for i := range last.Properties {
+		if v := &last.Properties[i]; v.Result == engine.Violated {
+			v.Result = engine.Unknown
 			v.Reason = "the file is cut, so the violation may come at a later step"
 		}
 	}

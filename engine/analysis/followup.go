@@ -11,14 +11,14 @@ import (
 
 // LeftFollowUp returns the follow-up that the reader has left, with the settings of r. ok is false if there is none.
 func (r *Result) LeftFollowUp() (setup engine.Setup, ok bool) {
-	if r.At.FollowUp.Choices == nil {
-		return r.At.Setup, false
+	if r.Address.FollowUp.Choices == nil {
+		return r.Address.Setup, false
 	}
-	unpatched, _ := compare.PlainRole(r.At.Setup, engine.SetupUnpatched)
-	setup = compare.WithAllowed(unpatched, r.At.FollowUp.Choices...)
+	unpatched, _ := compare.PlainRole(r.Address.Setup, engine.SetupUnpatched)
+	setup = compare.WithAllowed(unpatched, r.Address.FollowUp.Choices...)
 	hasFollowUp := func(c engine.Component) bool { return compare.HasFollowUp(setup, c.Key) }
-	if !slices.ContainsFunc(r.At.Scenario.Components, hasFollowUp) {
-		return r.At.Setup, false
+	if !slices.ContainsFunc(r.Address.Scenario.Components, hasFollowUp) {
+		return r.Address.Setup, false
 	}
 	return setup, true
 }
@@ -26,12 +26,12 @@ func (r *Result) LeftFollowUp() (setup engine.Setup, ok bool) {
 // followUpLeftFor returns what an address must remember when the reader switches from r to another setup. That is
 // nothing unless some node loses its follow-up, or has lost it before.
 func (r *Result) followUpLeftFor(to engine.Setup) (left address.FollowUp) {
-	own := r.At.Setup
+	own := r.Address.Setup
 	kept, _ := r.LeftFollowUp()
 	patched, _ := compare.PlainRole(own, engine.SetupPatched)
 	isLost := false
-	left.IsDeclined = r.At.FollowUp.IsDeclined
-	for _, node := range r.At.Scenario.Components {
+	left.IsDeclined = r.Address.FollowUp.IsDeclined
+	for _, node := range r.Address.Scenario.Components {
 		if compare.HasFollowUp(own, node.Key) {
 			kept = compare.WithAllowed(kept, compare.OnNode(kept, node.Key, own)...)
 		}
@@ -49,17 +49,17 @@ func (r *Result) followUpLeftFor(to engine.Setup) (left address.FollowUp) {
 	return left
 }
 
-// inBox is like [Result.Under], but adapts the run if the setup does its work in another order, or if the reader has left
+// inBox is like [Result.WithSetup], but adapts the run if the setup does its work in another order, or if the reader has left
 // a follow-up. A click on the box leads to the same run.
 func (r *Result) inBox(setup engine.Setup) *Result {
 	_, hasLeft := r.LeftFollowUp()
-	needsCarry := hasLeft || !compare.HaveSameOrder(r.At.Setup, setup)
-	if setup == r.At.Setup || !needsCarry {
-		return r.Under(setup)
+	needsCarry := hasLeft || !compare.HaveSameOrder(r.Address.Setup, setup)
+	if setup == r.Address.Setup || !needsCarry {
+		return r.WithSetup(setup)
 	}
 	at := r.WithoutTail()
-	entered := r.At.Step + r.At.Tail - at.Step
-	at = r.carryOver(at.Under(setup))
+	entered := r.Address.Step + r.Address.Tail - at.Step
+	at = r.carryOver(at.WithSetup(setup))
 	if entered > 0 {
 		at = at.InTail(entered)
 	}
@@ -68,13 +68,13 @@ func (r *Result) inBox(setup engine.Setup) *Result {
 
 // canReorderFor reports whether all that has happened in r's run can also happen with the order switches of a setup.
 func (r *Result) canReorderFor(setup engine.Setup) bool {
-	via := compare.InOrderOf(r.At.Setup, setup)
-	if via == r.At.Setup {
+	via := compare.InOrderOf(r.Address.Setup, setup)
+	if via == r.Address.Setup {
 		return true
 	}
-	return derive(r.source.Extend(r.At.Setup, r.At.Schedule), validOrderFor{setup}, func() bool {
-		events, _ := reorder(r.source, r.At.Schedule, r.At.Setup, setup)
-		return takesAllEventsOf(r.source.Replay(via, events), r.source.Replay(r.At.Setup, r.At.Schedule))
+	return derive(r.backend.Extend(r.Address.Setup, r.Address.Schedule), validOrderFor{setup}, func() bool {
+		events, _ := reorder(r.backend, r.Address.Schedule, r.Address.Setup, setup)
+		return takesAllEventsOf(r.backend.Replay(via, events), r.backend.Replay(r.Address.Setup, r.Address.Schedule))
 	})
 }
 
@@ -94,23 +94,23 @@ func takesAllEventsOf(run, other engine.Trace) bool {
 }
 
 // Carry returns the events of a run with all that another setup needs in between, in the order that this setup requires.
-func Carry(source Source, events engine.Schedule, from, to engine.Setup) engine.Schedule {
+func Carry(backend Backend, events engine.Schedule, from, to engine.Setup) engine.Schedule {
 	via := compare.InOrderOf(from, to)
 	if via != from {
-		events, _ = reorder(source, events, from, to)
+		events, _ = reorder(backend, events, from, to)
 	}
-	return carry.Events(events, []engine.Machine{source.Replay(via, nil).Machine}, source.Replay(to, nil).Machine)
+	return carry.Events(events, []engine.Machine{backend.Replay(via, nil).Machine}, backend.Replay(to, nil).Machine)
 }
 
 // reorder returns the events of a run in the order that another setup requires. renumber maps the run's steps to
 // those of the result.
-func reorder(source Source, events engine.Schedule, from, to engine.Setup) (reordered engine.Schedule, renumber func(step int) int) {
-	old := source.Replay(from, nil).Machine
-	via := source.Replay(compare.InOrderOf(from, to), nil).Machine
+func reorder(backend Backend, events engine.Schedule, from, to engine.Setup) (reordered engine.Schedule, renumber func(step int) int) {
+	old := backend.Replay(from, nil).Machine
+	via := backend.Replay(compare.InOrderOf(from, to), nil).Machine
 	repeated := carry.Repeat(events, old, via)
 	steps := carry.Steps(events, repeated)
 	steps[len(events)] = len(repeated) // the end stays the end
-	leftovers := carry.Leftovers(repeated, old, via, source.Replay(to, nil).Machine)
+	leftovers := carry.Leftovers(repeated, old, via, backend.Replay(to, nil).Machine)
 	return withoutSteps(repeated, leftovers), func(step int) int {
 		removed, _ := slices.BinarySearch(leftovers, steps[step]+1)
 		return steps[step] - removed

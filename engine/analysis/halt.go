@@ -81,7 +81,7 @@ func (ext *ExtendedRun) haltsWithHigherBounds(replay Replayer) (all []haltedRun)
 	}
 	halt := ext.halt(ext.Trace.Steps[ext.Trace.Len()].State)
 	for _, setup := range raiseEachNumber(ext.Setup) {
-		_ = engine.Contain(func() { // a panic is reported if the reader opens that setup
+		_ = engine.CatchPanic(func() { // a panic is reported if the reader opens that setup
 			start := replay(setup, nil)
 			r := haltedRun{walker: newWalker(start.Machine), state: start.Steps[0].State}
 			for _, step := range ext.Trace.Steps[1:] {
@@ -91,7 +91,7 @@ func (ext *ExtendedRun) haltsWithHigherBounds(replay Replayer) (all []haltedRun)
 				}
 				r.state = next
 			}
-			declared := newDeclarations(setup, start.Steps[0].Verdicts)
+			declared := newDeclarations(setup, start.Steps[0].Properties)
 			r.halt = declared.halt
 			if r.halt(r.state) == halt {
 				all = append(all, r)

@@ -41,7 +41,7 @@ func TestLabelsThatAPageShows(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			a := pageResult(t, c.link)
-			events, err := a.At.Scenario.Schedule(c.event)
+			events, err := a.Address.Scenario.Schedule(c.event)
 			if err != nil {
 				t.Fatal(err)
 			}

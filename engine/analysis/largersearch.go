@@ -14,7 +14,7 @@ func (r *VersionResults) shareLargerSearch() {
 	}
 	for i := 1; i < len(r.Versions); i++ {
 		if b := &r.Versions[i]; b.Conclusion.Kind == SearchIncomplete && b.Outlook.Panic == nil {
-			_ = engine.Contain(func() { b.Ending = b.Of.outlookAsEnding(b.Of.largerOutlook()) })
+			_ = engine.CatchPanic(func() { b.Ending = b.Result.outlookAsEnding(b.Result.largerOutlook()) })
 		}
 	}
 	r.announceCounterexamples()

@@ -20,7 +20,7 @@ func TestMissingPatches(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := analysis.Analyze(analysis.Replaying(), address.Of(a.Scenario, a.Setup, a.Schedule)).MissingPatches(); !slices.Equal(got, want) {
+		if got := analysis.Analyze(analysis.ReplayOnly(), address.Of(a.Scenario, a.Setup, a.Schedule)).MissingPatches(); !slices.Equal(got, want) {
 			t.Errorf("%s: %q need the patch, want %q", query, got, want)
 		}
 	}

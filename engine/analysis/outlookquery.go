@@ -78,7 +78,7 @@ func (o OutlookQuery) Search(ctx context.Context) (*OutlookResult, error) {
 // whether a stored proof on an abstraction counts.
 func (o OutlookQuery) searchGiven(ctx context.Context, whole explore.Result, usesAbstraction bool) (*OutlookResult, error) {
 	seen := &OutlookResult{}
-	if panicked := engine.Contain(func() { seen = o.search(ctx, whole, usesAbstraction) }); panicked != nil {
+	if panicked := engine.CatchPanic(func() { seen = o.search(ctx, whole, usesAbstraction) }); panicked != nil {
 		seen.panicked = panicked
 	}
 	if err := ctx.Err(); err != nil {
@@ -173,7 +173,7 @@ func (ext *ExtendedRun) isSetupProvenSafe(stored explore.Result) bool {
 // whose violation is a failure.
 func (ext *ExtendedRun) isAbstractionSafe() bool {
 	proof, ok := results.FindProof(ext.Setup)
-	for i, v := range ext.Trace.Steps[0].Verdicts {
+	for i, v := range ext.Trace.Steps[0].Properties {
 		ok = ok && (ext.roles[i] < failing || proof.Proves(v.Property))
 	}
 	return ok
@@ -185,7 +185,7 @@ func (ext *ExtendedRun) isAbstractionSafe() bool {
 func (ext *ExtendedRun) likelyFailingRuns(stored explore.Result) (all []engine.Schedule) {
 	s := ext.Setup.Scenario()
 	for i, a := range stored.Answers {
-		if ext.roles[i] >= failing && a.Found() {
+		if ext.roles[i] >= failing && a.HasSchedule() {
 			all = append(all, a.Schedule)
 		}
 	}
@@ -204,14 +204,14 @@ func (ext *ExtendedRun) likelyFailingRuns(stored explore.Result) (all []engine.S
 // after which it is impossible.
 func (s *search) labelNextEvents(f *ExtendedRun, from node, safe []int) map[engine.Event]Label {
 	labels := map[engine.Event]Label{}
-	isDecided := s.checkFailureAvoidable(from, -1) == doomed
+	isInevitable := s.checkFailureAvoidable(from, -1) == doomed
 	for _, m := range s.successors(from.state, s.allEvents()) {
 		to, failing, passes := s.applyMove(from, 0, m)
 		switch event := s.events[m.event].Event; {
 		case !passes || s.isStuck(to, failing):
 			labels[event] = CausesFailure
 		case !slices.Contains(safe, m.event):
-			if !isDecided && s.checkFailureAvoidable(to, m.event) == doomed {
+			if !isInevitable && s.checkFailureAvoidable(to, m.event) == doomed {
 				labels[event] = MakesFailureInevitable
 			}
 		default:
@@ -229,7 +229,7 @@ func (s *search) labelSafeEvent(f *ExtendedRun, to node, d detour) Label {
 	switch spent, halted := f.limitsAfter(s.walker, d.moves[0]); {
 	case spent.holds || halted.holds || s.boundsBehindSafety(f, to, false).holds:
 		return 0
-	case f.Setup.Rejected() == "" && s.tailOutcome(d) == Well:
+	case f.Setup.Rejected() == "" && s.tailOutcome(d) == OK:
 		return EndsWell
 	}
 	return PreventsFailure

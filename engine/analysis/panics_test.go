@@ -50,10 +50,10 @@ func panicIn(t *testing.T, s *engine.Scenario, name string) {
 
 // describeRun asks for the texts that pages and the terminal show about a run.
 func describeRun(at address.Address) *analysis.Result {
-	result := analysis.Analyze(analysis.Replaying(), at)
+	result := analysis.Analyze(analysis.ReplayOnly(), at)
 	verdict.OfEnding(result)
 	f := withSearches(result.Extended)
-	if failure := f.Marks.Failure; failure >= 0 {
+	if failure := f.Landmarks.Failure; failure >= 0 {
 		result.Summarize(failure)
 		f.Why(f.PropertyAt(failure))
 	}

@@ -13,17 +13,17 @@ import (
 // [engine.Scenario.VerdictsAreCurrent]. If an outlook would depend on such a proof, it calls search to check the
 // whole setup again. It may do so more than once. If the new result is incomplete and decides nothing, the outlook
 // stays [FailureImpossible], has no sign, and says that the search was not repeated.
-func Rechecking(ctx context.Context, search func(engine.Setup) explore.Result) Source {
-	return recheckingSource{searchingSource{ctx: ctx}, search}
+func Rechecking(ctx context.Context, search func(engine.Setup) explore.Result) Backend {
+	return recheckingBackend{searchingBackend{ctx: ctx}, search}
 }
 
-type recheckingSource struct {
-	searchingSource
+type recheckingBackend struct {
+	searchingBackend
 	search func(engine.Setup) explore.Result
 }
 
-func (s recheckingSource) LookAhead(l OutlookQuery) *OutlookResult {
-	stored := s.searchingSource.LookAhead(l)
+func (s recheckingBackend) LookAhead(l OutlookQuery) *OutlookResult {
+	stored := s.searchingBackend.LookAhead(l)
 	if stored == nil || !stored.isSetupSafe || l.setup.Scenario().VerdictsAreCurrent {
 		return stored
 	}
@@ -45,9 +45,9 @@ func (s recheckingSource) LookAhead(l OutlookQuery) *OutlookResult {
 // stored one did not.
 func supersedesStored(setup engine.Setup, r explore.Result) bool {
 	stored, _ := results.Find(setup)
-	isNewViolation := func(a explore.Answer) bool {
+	isNewViolation := func(a explore.PropertyResult) bool {
 		was, _ := stored.Answer(a.Name)
-		return a.Verdict == engine.Broken && was.Verdict != engine.Broken
+		return a.Verdict == engine.Violated && was.Verdict != engine.Violated
 	}
 	return r.Complete || r.Panic != nil || slices.ContainsFunc(r.Answers, isNewViolation)
 }

@@ -14,11 +14,11 @@ import (
 // whether it can still fail, and why. Pages, the terminal, JSON, exports and walkthroughs all take
 // their results from it.
 //
-// Its methods ask the [Source] for the searches that they need, so an output pays only for what it
+// Its methods ask the [Backend] for the searches that they need, so an output pays only for what it
 // prints. It is not safe for concurrent use.
 type Result struct {
-	// At is the address of this run, without the second run of a comparison.
-	At address.Address
+	// Address is the address of this run, without the second run of a comparison.
+	Address address.Address
 	// Extended has the outcome of each step, the tail and the landmarks. It is nil for an opened
 	// file, which has only a status.
 	Extended *ExtendedRun
@@ -33,22 +33,22 @@ type Result struct {
 
 // A resultCache is shared by the results of one run under different versions.
 type resultCache struct {
-	source    Source
+	backend   Backend
 	results   []*Result
 	presets   []*ExtendedRun // see extendPreset
 	isPending bool
 }
 
-// Analyze returns the [Result] of the run, setup and step in the given address. The source
+// Analyze returns the [Result] of the run, setup and step in the given address. The backend
 // performs and may cache its replays and searches. If it is nil, searches run without a time limit.
-func Analyze(source Source, at address.Address) *Result {
-	if source == nil {
-		source = Searching(context.Background())
+func Analyze(backend Backend, at address.Address) *Result {
+	if backend == nil {
+		backend = Searching(context.Background())
 	}
-	c := &resultCache{source: source}
-	a := c.getOrCreate(at.Alone(false)).ensureDecidedSteps()
+	c := &resultCache{backend: backend}
+	a := c.getOrCreate(at.SingleRun(false)).ensureInevitableSteps()
 	if at.Compares() {
-		a.Second = c.getOrCreate(at.Alone(true)).ensureDecidedSteps()
+		a.Second = c.getOrCreate(at.SingleRun(true)).ensureInevitableSteps()
 	}
 	return a
 }
@@ -61,7 +61,7 @@ func (c *resultCache) getOrCreate(at address.Address) *Result {
 			return a
 		}
 	}
-	a := &Result{At: at, resultCache: c}
+	a := &Result{Address: at, resultCache: c}
 	if !at.Scenario.FromFile() {
 		a.Extended = c.extend(at.Setup, at.Schedule)
 	}
@@ -71,25 +71,25 @@ func (c *resultCache) getOrCreate(at address.Address) *Result {
 
 // isOf reports whether r is the result of an address: the same setup, events and step.
 func (r *Result) isOf(at address.Address) bool {
-	isSameStep := r.At.Step == at.Step && r.At.Tail == at.Tail
-	if r.At.Setup != at.Setup || !isSameStep {
+	isSameStep := r.Address.Step == at.Step && r.Address.Tail == at.Tail
+	if r.Address.Setup != at.Setup || !isSameStep {
 		return false
 	}
 	if r.Extended == nil { // an opened file has only one run, which may be very long
-		return len(r.At.Schedule) == len(at.Schedule)
+		return len(r.Address.Schedule) == len(at.Schedule)
 	}
-	return slices.Equal(r.At.Schedule, at.Schedule)
+	return slices.Equal(r.Address.Schedule, at.Schedule)
 }
 
-// extend returns the source's extended run of a run.
+// extend returns the backend's extended run of a run.
 func (c *resultCache) extend(setup engine.Setup, schedule engine.Schedule) *ExtendedRun {
-	return c.source.Extend(setup, schedule)
+	return c.backend.Extend(setup, schedule)
 }
 
 // extendPreset is like predict, but keeps the result: a saved page asks for it at every step.
 func (c *resultCache) extendPreset(setup engine.Setup, schedule engine.Schedule) *ExtendedRun {
 	for _, f := range c.presets {
-		if f.Setup == setup && slices.Equal(f.Schedule[:f.Own], schedule) {
+		if f.Setup == setup && slices.Equal(f.Schedule[:f.StepsBeforeTail], schedule) {
 			return f
 		}
 	}
@@ -98,28 +98,28 @@ func (c *resultCache) extendPreset(setup engine.Setup, schedule engine.Schedule)
 	return f
 }
 
-// ensureDecidedSteps asks the [Source] to run [ExtendedRun.Search] on r's extended run, if the extended run is still pending. If
-// the source declines, [Result.isPending] becomes true. It returns r.
-func (r *Result) ensureDecidedSteps() *Result {
+// ensureInevitableSteps asks the [Backend] to run [ExtendedRun.Search] on r's extended run, if the extended run is still pending. If
+// the backend declines, [Result.isPending] becomes true. It returns r.
+func (r *Result) ensureInevitableSteps() *Result {
 	if r.Extended != nil && r.Extended.IsPending {
-		r.Extended = r.source.Decide(r.Extended)
+		r.Extended = r.backend.Decide(r.Extended)
 		r.isPending = r.isPending || r.Extended.IsPending
 	}
 	return r
 }
 
-// IsPending reports whether results are missing because the [Source] has declined a search. That may be a search for
+// IsPending reports whether results are missing because the [Backend] has declined a search. That may be a search for
 // this result, or for the same run under another setup.
 func (r *Result) IsPending() bool { return r.isPending }
 
 // shownStep returns the number of the step that r's address selects, which may lie in the tail. The
 // result must have an extended run.
-func (r *Result) shownStep() int { return min(r.At.Step+r.At.Tail, r.Extended.Trace.Len()) }
+func (r *Result) shownStep() int { return min(r.Address.Step+r.Address.Tail, r.Extended.Trace.Len()) }
 
 // Run returns the steps of the address's schedule, without the tail, with their status and violations.
 func (r *Result) Run() *Run {
 	if r.run == nil {
-		r.run = ReplayWith(r.source.Replay, r.At)
+		r.run = ReplayWith(r.backend.Replay, r.Address)
 		if f := r.Extended; f != nil {
 			f.excuseStops(r.run)
 			f.applyExemptions(r.run)
@@ -138,42 +138,42 @@ func (r *Result) Runs() *Run {
 	return &both
 }
 
-// Under returns the result of the same run and step under another setup. Each setup has its own tail.
+// WithSetup returns the result of the same run and step under another setup. Each setup has its own tail.
 // So if the reader has gone three steps past the end of a preset, the result is three steps into the
 // other setup's tail.
-func (r *Result) Under(setup engine.Setup) *Result {
-	if setup == r.At.Setup {
+func (r *Result) WithSetup(setup engine.Setup) *Result {
+	if setup == r.Address.Setup {
 		return r
 	}
 	at := r.WithoutTail()
-	if entered := r.At.Step + r.At.Tail - at.Step; entered > 0 {
+	if entered := r.Address.Step + r.Address.Tail - at.Step; entered > 0 {
 		at = at.InTail(entered)
 	}
-	return r.getOrCreate(at.Under(setup))
+	return r.getOrCreate(at.WithSetup(setup))
 }
 
-// UnderRole is like [Result.Under], with r's versions replaced by the unpatched or the patched ones,
+// WithRole is like [Result.WithSetup], with r's versions replaced by the unpatched or the patched ones,
 // as role says. It returns nil if the scenario has no such versions, or the model panics with them.
-func (r *Result) UnderRole(role engine.SetupRole) *Result {
-	setup, ok := compare.WithRole(r.At.Setup, role)
+func (r *Result) WithRole(role engine.SetupRole) *Result {
+	setup, ok := compare.WithRole(r.Address.Setup, role)
 	if !ok {
 		return nil
 	}
-	return resultOrZero(func() *Result { return r.Under(setup) })
+	return resultOrZero(func() *Result { return r.WithSetup(setup) })
 }
 
-// WithoutOutlooks returns the same run with a source that declines each search for an outlook. It suits a list of
+// WithoutOutlooks returns the same run with a backend that declines each search for an outlook. It suits a list of
 // many versions, which cannot wait for so many searches.
 func (r *Result) WithoutOutlooks() *Result {
-	c := &resultCache{source: noOutlooks{r.source, r.resultCache}}
-	return c.getOrCreate(r.At)
+	c := &resultCache{backend: noOutlooks{r.backend, r.resultCache}}
+	return c.getOrCreate(r.Address)
 }
 
 // WithoutTail returns r's address without the tail steps that a reader has added to a preset. If the schedule is a
 // preset's events followed by the start of that preset's tail, it is cut back to the preset's events. Any other
 // address is returned unchanged.
 func (r *Result) WithoutTail() address.Address {
-	at := r.At
+	at := r.Address
 	preset, own := r.Preset()
 	if preset == "" || r.Extended == nil || own >= len(at.Schedule) {
 		return at
@@ -186,8 +186,8 @@ func (r *Result) WithoutTail() address.Address {
 
 // cutAt removes the steps that follow the last step of a run's preset.
 func cutAt(at address.Address, last int) address.Address {
-	cut := at.At(last).Dropped().At(min(last, at.Step))
-	cut.Look.Ending = cut.Preset == "" // an address that names no preset needs this mark for findOrigin to recognize one
+	cut := at.AtStep(last).Truncated().AtStep(min(last, at.Step))
+	cut.Display.Ending = cut.Preset == "" // an address that names no preset needs this mark for findOrigin to recognize one
 	return cut
 }
 
@@ -195,14 +195,14 @@ func cutAt(at address.Address, last int) address.Address {
 // extended run.
 func (r *Result) RunEnding() Ending {
 	if r.Extended.End == Open {
-		r.ensureDecidedSteps()
+		r.ensureInevitableSteps()
 	}
 	var baseline *ExtendedRun
-	if r.Extended.End == Well || isPatched(r.At.Setup) {
+	if r.Extended.End == OK || isPatched(r.Address.Setup) {
 		baseline = r.baselineRun()
 	}
 	e := r.Extended.Ending(baseline)
-	if baseline == nil && e.Outcome == Well {
+	if baseline == nil && e.Outcome == OK {
 		e.MissesBug = r.Extended.isTailComplete()
 	}
 	if e.IsPending {
@@ -218,17 +218,17 @@ func (r *Result) RunEnding() Ending {
 // that regression, so it is compared with the patched run.
 func (r *Result) baselineRun() *ExtendedRun {
 	settled := func(role engine.SetupRole) *ExtendedRun {
-		other := r.UnderRole(role)
-		if other == nil || other.At.Setup == r.At.Setup {
+		other := r.WithRole(role)
+		if other == nil || other.Address.Setup == r.Address.Setup {
 			return nil
 		}
 		if other.Extended.End == Open {
-			other.ensureDecidedSteps()
+			other.ensureInevitableSteps()
 		}
 		return other.Extended
 	}
 	unpatched := settled(engine.SetupUnpatched)
-	if unpatched == nil || r.Extended.End != Well {
+	if unpatched == nil || r.Extended.End != OK {
 		return unpatched
 	}
 	if unpatched.mayEndBadly() || r.Extended.hasSameStates(unpatched) {
@@ -249,18 +249,18 @@ func (ext *ExtendedRun) hasSameStates(other *ExtendedRun) bool {
 // minimal: no single component can be left out. It returns nil unless the run or its tail fails, some components have
 // the patch already, and patching the others helps.
 func (r *Result) MissingPatches() (components []string) {
-	unpatched := r.UnderRole(engine.SetupUnpatched)
-	patched := r.UnderRole(engine.SetupPatched)
-	causesFailure := r.Extended != nil && r.Extended.Marks.Failure >= 0
+	unpatched := r.WithRole(engine.SetupUnpatched)
+	patched := r.WithRole(engine.SetupPatched)
+	causesFailure := r.Extended != nil && r.Extended.Landmarks.Failure >= 0
 	patchHelps := causesFailure && patched != nil && patched.Extended.passes()
 	if !patchHelps || unpatched == nil {
 		return nil
 	}
-	patches := patched.At.Setup.Against(unpatched.At.Setup)
-	missing := slices.DeleteFunc(slices.Clone(patches), func(p engine.Assignment) bool { return r.At.Setup.Is(p.Key, p.Choice) })
+	patches := patched.Address.Setup.Against(unpatched.Address.Setup)
+	missing := slices.DeleteFunc(slices.Clone(patches), func(p engine.Assignment) bool { return r.Address.Setup.Is(p.Key, p.Choice) })
 	helps := func(more []engine.Assignment) bool {
-		setup, err := r.At.Setup.With(more...)
-		return err == nil && r.Under(setup).Extended.passes()
+		setup, err := r.Address.Setup.With(more...)
+		return err == nil && r.WithSetup(setup).Extended.passes()
 	}
 	if len(missing) == 0 || len(missing) == len(patches) || !helps(missing) {
 		return nil
@@ -270,7 +270,7 @@ func (r *Result) MissingPatches() (components []string) {
 			missing = fewer
 		}
 	}
-	for _, sw := range r.At.Scenario.Switches {
+	for _, sw := range r.Address.Scenario.Switches {
 		if slices.ContainsFunc(missing, func(p engine.Assignment) bool { return p.Key == sw.Key }) {
 			components = append(components, sw.Component)
 		}
@@ -287,8 +287,10 @@ func (r *Result) ViolationStep(property string) (step int, ok bool) {
 	if !ok || v.Property == property || f == nil {
 		return v.Step, ok
 	}
-	return f.Marks.Failure, f.Marks.Failure >= 0 && f.Marks.Failure <= f.Own
+	return f.Landmarks.Failure, f.Landmarks.Failure >= 0 && f.Landmarks.Failure <= f.StepsBeforeTail
 }
 
-// Searched returns the result of an earlier search of a setup, as far as the run's source knows one.
-func (r *Result) Searched(setup engine.Setup) (explore.Result, bool) { return r.source.Searched(setup) }
+// Searched returns the result of an earlier search of a setup, as far as the run's backend knows one.
+func (r *Result) Searched(setup engine.Setup) (explore.Result, bool) {
+	return r.backend.Searched(setup)
+}

@@ -54,7 +54,7 @@ func checkRandomRuns(t *testing.T, runs int) {
 }
 
 func causesFailure(setup engine.Setup, schedule engine.Schedule) bool {
-	return analysis.Extend(nil, setup, schedule).Marks.Failure >= 0
+	return analysis.Extend(nil, setup, schedule).Landmarks.Failure >= 0
 }
 
 func checkEnding(t *testing.T, a *analysis.Result, counts map[any]int) {
@@ -64,13 +64,13 @@ func checkEnding(t *testing.T, a *analysis.Result, counts map[any]int) {
 	if e.Sign != analysis.Good {
 		return
 	}
-	if causesFailure(a.At.Setup, a.At.Schedule) || a.At.Setup.Rejected() != "" || endsHalted(a.Extended) {
-		t.Errorf("%s ends %q, want no tick for a run that fails, halts or uses a rejected version", a.At, e)
+	if causesFailure(a.Address.Setup, a.Address.Schedule) || a.Address.Setup.Rejected() != "" || endsHalted(a.Extended) {
+		t.Errorf("%s ends %q, want no tick for a run that fails, halts or uses a rejected version", a.Address, e)
 	}
-	unpatched := analysis.Extend(nil, a.UnderRole(engine.SetupUnpatched).At.Setup, a.At.Schedule)
+	unpatched := analysis.Extend(nil, a.WithRole(engine.SetupUnpatched).Address.Setup, a.Address.Schedule)
 	sameState := func(x, y engine.Step) bool { return x.State == y.State }
-	if slices.EqualFunc(unpatched.Trace.Steps, a.Extended.Trace.Steps, sameState) && unpatched.End == analysis.Well {
-		t.Errorf("%s ends %s, but does the same as the unpatched version", a.At, e)
+	if slices.EqualFunc(unpatched.Trace.Steps, a.Extended.Trace.Steps, sameState) && unpatched.End == analysis.OK {
+		t.Errorf("%s ends %s, but does the same as the unpatched version", a.Address, e)
 	}
 }
 
@@ -81,15 +81,15 @@ func checkMissingPatches(t *testing.T, a *analysis.Result, counts map[any]int) {
 		return
 	}
 	counts["missing patch"]++
-	setup := a.At.Setup
-	patched := a.UnderRole(engine.SetupPatched)
-	for _, sw := range a.At.Scenario.Switches {
+	setup := a.Address.Setup
+	patched := a.WithRole(engine.SetupPatched)
+	for _, sw := range a.Address.Scenario.Switches {
 		if sw.Version && slices.Contains(missing, sw.Component) {
-			setup, _ = setup.With(engine.Assignment{Key: sw.Key, Choice: patched.At.Setup.Get(sw.Key)})
+			setup, _ = setup.With(engine.Assignment{Key: sw.Key, Choice: patched.Address.Setup.Get(sw.Key)})
 		}
 	}
-	if causesFailure(setup, a.At.Schedule) || endingBox(patched).Sign == analysis.Bad {
-		t.Errorf("%s: the patch on %v does not help", a.At, missing)
+	if causesFailure(setup, a.Address.Schedule) || endingBox(patched).Sign == analysis.Bad {
+		t.Errorf("%s: the patch on %v does not help", a.Address, missing)
 	}
 }
 
@@ -98,14 +98,14 @@ func checkExplanation(t *testing.T, e analysis.Explanation, counts map[any]int) 
 	f := e.Of.Extended
 	violates := func(v engine.PropertyStatus) bool { return v.Property == e.Property }
 	if step := max(e.FailureStep, e.Deciding); !slices.ContainsFunc(f.Trace.Breaks(step), violates) {
-		t.Errorf("step %d of %s does not violate %s", step, e.Of.At, e.Property)
+		t.Errorf("step %d of %s does not violate %s", step, e.Of.Address, e.Property)
 	}
 	if to, ok := e.Of.EscapeLink(); ok {
 		counts["escape"]++
 		other := resultOf(to.Setup, to.Schedule).Extended
-		if other.Marks.Failure >= 0 || f.Escape.EndsWell != (other.End == analysis.Well && other.Stop != analysis.AtModelBound) {
+		if other.Landmarks.Failure >= 0 || f.Escape.EndsWell != (other.End == analysis.OK && other.Stop != analysis.AtModelBound) {
 			t.Errorf("%s offers %s, which ends %s with EndsWell = %v, want no failure and an EndsWell that agrees",
-				e.Of.At, to, other.End, f.Escape.EndsWell)
+				e.Of.Address, to, other.End, f.Escape.EndsWell)
 		}
 	}
 	if e.FailureStep < 0 {
@@ -116,18 +116,18 @@ func checkExplanation(t *testing.T, e analysis.Explanation, counts map[any]int) 
 	var at point
 	for n, step := range f.Trace.Steps[:e.FailureStep] {
 		at = o.arrive(at, step.State)
-		claimedDecided := n == e.Deciding
+		claimedInevitable := n == e.Deciding
 		claimedOpen := n == e.Deciding-1 && !e.MayBeEarlier
-		if !claimedDecided && !claimedOpen {
+		if !claimedInevitable && !claimedOpen {
 			continue
 		}
 		if !o.expand(at) {
 			continue
 		}
 		counts["decision"]++
-		if got := o.isDecided(); got != claimedDecided {
+		if got := o.isInevitable(); got != claimedInevitable {
 			t.Errorf("%s: step %d is said to decide %s; the oracle finds step %d decided: %v, want %v",
-				e.Of.At, e.Deciding, e.Property, n, got, claimedDecided)
+				e.Of.Address, e.Deciding, e.Property, n, got, claimedInevitable)
 		}
 	}
 }
@@ -140,17 +140,17 @@ func TestWhyNamesItsVersion(t *testing.T) {
 		allCapped + "&p=report":                        "unpatched",
 	} {
 		a := result(t, link)
-		if e := a.Explain(""); e.Of != a.UnderRole(engine.SetupUnpatched) || e.Version != want {
-			t.Errorf("%s explains %s, and calls it %q, want the unpatched run and %q", link, e.Of.At, e.Version, want)
+		if e := a.Explain(""); e.Of != a.WithRole(engine.SetupUnpatched) || e.Version != want {
+			t.Errorf("%s explains %s, and calls it %q, want the unpatched run and %q", link, e.Of.Address, e.Version, want)
 		}
 	}
 }
 
 func TestFaultAndItsUndoingAreNoLoop(t *testing.T) {
 	a := result(t, "hdds-17458?v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.a1.a2.a2.a2.a2.p1.p2.u1.u2")
-	if f := a.Extended; f.End != analysis.Well || f.Trace.Len() == f.Own || f.At(f.Own) != analysis.Well {
+	if f := a.Extended; f.End != analysis.OK || f.Trace.Len() == f.StepsBeforeTail || f.OutcomeAt(f.StepsBeforeTail) != analysis.OK {
 		t.Errorf("the run ends %q after %d steps, and its last own step is %q, want no failure and more than %d steps",
-			f.End, f.Trace.Len(), f.At(f.Own), f.Own)
+			f.End, f.Trace.Len(), f.OutcomeAt(f.StepsBeforeTail), f.StepsBeforeTail)
 	}
 }
 
@@ -191,20 +191,20 @@ func TestDefectDecidesNothing(t *testing.T) {
 func TestEscapeEndsWell(t *testing.T) {
 	a := result(t, "hdds-17458?p=reverse")
 	to, _ := a.EscapeLink()
-	if end := resultOf(to.Setup, to.Schedule).Extended.End; end != analysis.Well || !a.Extended.Escape.EndsWell {
-		t.Errorf("the escape %s ends %q with EndsWell = %v, want %q and true", to, end, a.Extended.Escape.EndsWell, analysis.Well)
+	if end := resultOf(to.Setup, to.Schedule).Extended.End; end != analysis.OK || !a.Extended.Escape.EndsWell {
+		t.Errorf("the escape %s ends %q with EndsWell = %v, want %q and true", to, end, a.Extended.Escape.EndsWell, analysis.OK)
 	}
 }
 
 func TestIdlePatchGetsNoCredit(t *testing.T) {
-	patched := result(t, "hdds-16804?v=d1.no-term-check&e=s1-1-r.dp1.fo2.s1-2-r.p1.f1-1-r-1.s1-2-r.dp1").UnderRole(engine.SetupPatched)
+	patched := result(t, "hdds-16804?v=d1.no-term-check&e=s1-1-r.dp1.fo2.s1-2-r.p1.f1-1-r-1.s1-2-r.dp1").WithRole(engine.SetupPatched)
 	if e := endingBox(patched); e.Sign != analysis.NoSign {
 		t.Errorf("the patched run ends %q, want no sign", e)
 	}
 }
 
 func TestFailureOfThePatchAlone(t *testing.T) {
-	patched := result(t, "hdds-13086?e=rq1.mv4.rq1.rq1.dp1.p1.x3.dp1.p1.dp1.f4").UnderRole(engine.SetupPatched)
+	patched := result(t, "hdds-13086?e=rq1.mv4.rq1.rq1.dp1.p1.x3.dp1.p1.dp1.f4").WithRole(engine.SetupPatched)
 	if e := endingBox(patched); e.Sign != analysis.Bad || !patched.RunEnding().Conclusion.IsRegression {
 		t.Errorf("the patched run ends %q, want the sign %s for a regression", e.Conclusion, analysis.Bad)
 	}

@@ -50,7 +50,7 @@ func TestRetryStaysBeforeAChosenEvent(t *testing.T) {
 	at, patched := readyLeaderRun("admission")
 	retried := switchTo(at, patched)
 	read, _ := at.Scenario.Schedule("st2-2")
-	own := retried.Onto(append(retried.Schedule, read...), 0)
+	own := retried.BranchTo(append(retried.Schedule, read...), 0)
 	if back := switchTo(own, at.Setup); len(back.Schedule) < len(own.Schedule) {
 		t.Errorf("switching %s back leads to %s, want all of its events", own, back)
 	}

@@ -14,7 +14,7 @@ type Run struct {
 	Trace  engine.Trace // includes the steps after the one that the address shows
 	Second *Run         // the other run of an address that compares two, or nil
 
-	raw            engine.Trace // Trace without the verdicts of [engine.Trace.Ended] and of an external checker
+	raw            engine.Trace // Trace without the verdicts of [engine.Trace.Finalized] and of an external checker
 	presetProperty string       // the property that the address's preset is about
 	replay         Replayer
 	reported       engine.Trace // like Trace, but the last step of a cut trace has the checker's finding
@@ -67,7 +67,7 @@ func (r *Run) Variant(setup engine.Setup, schedule engine.Schedule) *Run {
 func (r *Run) Peek(n int, event engine.Event) engine.Step {
 	prefix := engine.Trace{Machine: r.raw.Machine, Steps: r.raw.Steps[:n+1]}
 	next := prefix.Further(engine.Schedule{event})
-	ended := stepWithCheckerFinding(r.Setup, next.Ended(), n+1)
+	ended := stepWithCheckerFinding(r.Setup, next.Finalized(), n+1)
 	if ended.HasViolation() && callDeclared(r.goesOn, ended) {
 		return next.Steps[n+1]
 	}
@@ -77,7 +77,7 @@ func (r *Run) Peek(n int, event engine.Event) engine.Step {
 // newRunFromTrace returns trace as a [Run], judged as if no event followed it. The run takes from r
 // its [Replayer] and the property that the preset is about.
 func (r *Run) newRunFromTrace(setup engine.Setup, trace engine.Trace) *Run {
-	judged := traceWithCheckerFinding(setup, trace.Ended())
+	judged := traceWithCheckerFinding(setup, trace.Finalized())
 	return &Run{
 		Setup:          setup,
 		Trace:          withoutBlame(setup.Scenario(), judged),

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // Status is the verdict on one whole run. It says nothing about other orders of events.
@@ -41,7 +41,7 @@ func (r *Run) Status() Status {
 // false if s comes from a file without properties, or has only properties about what must be possible.
 func IsChecked(s *engine.Scenario, t engine.Trace) bool {
 	canViolate := func(v engine.PropertyStatus) bool { return v.Kind != engine.KindReachable }
-	return recording.Of(s).Origin.HasProperties() && slices.ContainsFunc(t.Steps[0].Verdicts, canViolate)
+	return traceinfo.Of(s).Origin.HasProperties() && slices.ContainsFunc(t.Steps[0].Properties, canViolate)
 }
 
 // unnamedProperty is the title of the property of a trace that does not name what it violates.
@@ -55,28 +55,30 @@ func (r *Run) Summary() string {
 		} else if strings.Contains(v.Title, " ") { // unquoted, "The replicas agree" would read as the finding
 			v.Title = "the property “" + v.Title + "”"
 		}
-		if recording.Of(r.Setup.Scenario()).MayLackViolation() {
+		if traceinfo.Of(r.Setup.Scenario()).MayLackViolation() {
 			return fmt.Sprintf("%s at step %d or later: %s", Violated, v.Step, v.Title)
 		}
 		return fmt.Sprintf("%s at step %d: %s", Violated, v.Step, v.Title)
 	}
 	status := r.Status()
 	reason := "this setup has no property that a run could violate"
-	switch origin := recording.Of(r.Setup.Scenario()).Origin; {
+	switch origin := traceinfo.Of(r.Setup.Scenario()).Origin; {
 	case status == Clean:
 		reason = "this run violates no required property"
-	case origin == recording.OriginLog:
+	case origin == traceinfo.OriginLog:
 		reason = "a log has no properties"
-	case origin == recording.OriginTrace:
+	case origin == traceinfo.OriginTrace:
 		reason = "the file reports no violation, and has no properties to check"
-	case origin == recording.OriginGraph:
+	case origin == traceinfo.OriginGraph:
 		reason = "a state graph has no properties"
 	}
 	return fmt.Sprintf("%s: %s", status, reason)
 }
 
 // Violations returns the required properties that are violated at a step.
-func (r *Run) Violations(step int) []engine.PropertyStatus { return onlyRequired(r.Trace.Broken(step)) }
+func (r *Run) Violations(step int) []engine.PropertyStatus {
+	return onlyRequired(r.Trace.Violations(step))
+}
 
 // NewViolations returns the required properties that are violated at a step, but not at the one before.
 func (r *Run) NewViolations(step int) []engine.PropertyStatus {
@@ -84,7 +86,7 @@ func (r *Run) NewViolations(step int) []engine.PropertyStatus {
 }
 
 func onlyRequired(violated []engine.PropertyStatus) []engine.PropertyStatus {
-	return slices.DeleteFunc(violated, func(v engine.PropertyStatus) bool { return !v.Defect() })
+	return slices.DeleteFunc(violated, func(v engine.PropertyStatus) bool { return !v.IsRequiredViolation() })
 }
 
 // ViolationAt returns the one violation to report for a step, or false if no required property is
@@ -92,12 +94,12 @@ func onlyRequired(violated []engine.PropertyStatus) []engine.PropertyStatus {
 // preset is about.
 func (r *Run) ViolationAt(step int) (Violation, bool) {
 	trace := r.Trace
-	if recording.Of(r.Setup.Scenario()).MayLackViolation() {
+	if traceinfo.Of(r.Setup.Scenario()).MayLackViolation() {
 		trace = r.reported
 	}
 	violated := onlyRequired(trace.Breaks(step))
 	if len(violated) == 0 {
-		violated = onlyRequired(trace.Broken(step))
+		violated = onlyRequired(trace.Violations(step))
 	}
 	if len(violated) == 0 {
 		return Violation{}, false

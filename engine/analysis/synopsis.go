@@ -45,10 +45,10 @@ func (r *Result) Summarize(step int) summary {
 	s.Why = cmp.Or(s.Why, callDeclared(property.Cause, at))
 	s.Impact = cmp.Or(s.Impact, callDeclared(property.Effect, at))
 	s.Patch = cmp.Or(s.Patch, callDeclared(property.Patch, at))
-	if unpatched := r.UnderRole(engine.SetupUnpatched); unpatched != nil {
+	if unpatched := r.WithRole(engine.SetupUnpatched); unpatched != nil {
 		s.FailsUnpatched = f.sharesFailure(s.Property, unpatched.Extended)
 	}
-	if patched := r.UnderRole(engine.SetupPatched); patched == r {
+	if patched := r.WithRole(engine.SetupPatched); patched == r {
 		s.FailsPatched = true
 		s.Limit = f.knownLimitPreset(at)
 	} else if patched != nil {
@@ -70,23 +70,23 @@ func (r *Result) Summarize(step int) summary {
 // which the property declares a function: if that function returned "", the text does not apply to this run.
 func (r *Result) fillFromReport(s *summary, property engine.RuleEnding) {
 	if property.Patch == nil {
-		s.Patch = cmp.Or(s.Patch, patchNote(r.At.Scenario))
+		s.Patch = cmp.Or(s.Patch, patchNote(r.Address.Scenario))
 	}
 	if !r.blamesUnpatchedCode(*s) {
 		return
 	}
 	if property.Cause == nil {
-		s.Why = cmp.Or(s.Why, r.At.Scenario.Mechanic)
+		s.Why = cmp.Or(s.Why, r.Address.Scenario.Mechanic)
 	}
 	if property.Effect == nil {
-		s.Impact = cmp.Or(s.Impact, r.At.Scenario.Impact)
+		s.Impact = cmp.Or(s.Impact, r.Address.Scenario.Impact)
 	}
 }
 
 // blamesUnpatchedCode reports whether only the unpatched code can have caused the failure. A faulty fix may violate
 // the same property for another reason: it applies an entry twice, where the bug skips the entry.
 func (r *Result) blamesUnpatchedCode(s summary) bool {
-	own := r.At.Setup
+	own := r.Address.Setup
 	unpatched, hasVersions := compare.WithRole(own, engine.SetupUnpatched)
 	if !hasVersions || own == unpatched {
 		return true
@@ -107,10 +107,10 @@ func (r *Result) summarizeGoodEnd() summary {
 		at.Rule = other.mainViolatedProperty()
 	}
 	s := summary{Synopsis: callDeclared(f.declared.Synopsis, at), Property: at.Rule, Step: -1}
-	if s.Patch == "" && f.declared.Acts != nil && f.Marks.Acts >= 0 {
+	if s.Patch == "" && f.declared.Acts != nil && f.Landmarks.Acts >= 0 {
 		s.Patch = f.ActsLine() + "."
 	}
-	s.Patch = cmp.Or(s.Patch, patchNote(r.At.Scenario))
+	s.Patch = cmp.Or(s.Patch, patchNote(r.Address.Scenario))
 	return s
 }
 

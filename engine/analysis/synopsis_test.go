@@ -72,7 +72,7 @@ func TestReportExplainsOnlyItsOwnBug(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := analysis.Analyze(analysis.Replaying(), at).Summarize(1)
+		got := analysis.Analyze(analysis.ReplayOnly(), at).Summarize(1)
 		if got.Step != 1 {
 			t.Fatalf("%s: the run fails at step %d, want 1", name, got.Step)
 		}

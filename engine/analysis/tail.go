@@ -156,7 +156,7 @@ func (w *walker) loopLength(path []move) int {
 // addTail sets ext.Trace and ext.Schedule to the given trace, a replay of schedule, followed by its
 // tail, and ext.Stop to why the tail ends. If the model panics, there is no tail.
 func (ext *ExtendedRun) addTail(own engine.Trace, schedule engine.Schedule) {
-	if engine.Contain(func() { ext.walkTail(own, schedule) }) != nil {
+	if engine.CatchPanic(func() { ext.walkTail(own, schedule) }) != nil {
 		ext.Trace = own
 		ext.Schedule = slices.Clip(schedule)
 		ext.Stop = ModelFailed
@@ -175,11 +175,11 @@ func (ext *ExtendedRun) walkTail(own engine.Trace, schedule engine.Schedule) {
 	ext.Stop = stop
 	if len(tail) > 0 {
 		ext.Schedule = slices.Clip(append(ext.Schedule, w.toSchedule(tail)...))
-		whole = own.Further(ext.Schedule[ext.Own:])
+		whole = own.Further(ext.Schedule[ext.StepsBeforeTail:])
 	}
 	ext.Trace = whole
 	if stop != AtLengthLimit {
-		ext.Trace = whole.Ended()
+		ext.Trace = whole.Finalized()
 	}
 	if loop > 0 {
 		ext.loopStart = loopStart(whole, loop)
@@ -202,7 +202,7 @@ func (ext *ExtendedRun) cutAtRestingPlace() {
 	if ext.loopStart == 0 || ext.declared.IsRestingPlace == nil || ext.loopCausesFailure() {
 		return
 	}
-	for n := max(ext.Own, ext.loopStart-1); n <= ext.Trace.Len(); n++ {
+	for n := max(ext.StepsBeforeTail, ext.loopStart-1); n <= ext.Trace.Len(); n++ {
 		if ext.declared.IsRestingPlace(ext.Trace.Steps[n].State) {
 			ext.Trace.Steps = ext.Trace.Steps[: n+1 : n+1]
 			ext.Schedule = ext.Schedule[:n:n]

@@ -1,4 +1,4 @@
-// Package claim reads and writes the claims of a report. Package [interleave/engine/report/claims] tests them.
+// Package claim reads and writes the claims of a report. Package [interleave/engine/report/claimcheck] tests them.
 package claim
 
 // Label is the kind of evidence that a report gives for a claim. What the model shows never changes

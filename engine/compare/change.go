@@ -3,11 +3,11 @@ package compare
 import "interleave/engine"
 
 // FirstViolation returns the first step of a run at which a required property is violated, or -1. An empty name
-// stands for any property. A liveness property counts as violated only in a trace from [engine.Trace.Ended].
+// stands for any property. A liveness property counts as violated only in a trace from [engine.Trace.Finalized].
 func FirstViolation(t engine.Trace, property string) int {
 	for n := range t.Steps {
-		for _, v := range t.Steps[n].Verdicts {
-			if v.Defect() && (property == "" || v.Property == property) {
+		for _, v := range t.Steps[n].Properties {
+			if v.IsRequiredViolation() && (property == "" || v.Property == property) {
 				return n
 			}
 		}

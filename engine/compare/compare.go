@@ -1,7 +1,7 @@
 // Package compare puts two runs of one schedule side by side: the same events under two
 // setups, and where they differ. It also lists the versions in which a run can be replayed.
 //
-// Its functions panic with an [engine.Panic] if the model does. See [engine.Contain].
+// Its functions panic with an [engine.Panic] if the model does. See [engine.CatchPanic].
 package compare
 
 import (
@@ -18,7 +18,7 @@ type Pair struct {
 
 // Of replays a schedule under two setups of one scenario.
 func Of(a, b engine.Setup, schedule engine.Schedule) Pair {
-	return Pair{A: engine.Replay(a.Machine(), schedule).Ended(), B: engine.Replay(b.Machine(), schedule).Ended()}
+	return Pair{A: engine.Replay(a.Machine(), schedule).Finalized(), B: engine.Replay(b.Machine(), schedule).Finalized()}
 }
 
 // Difference describes how two runs differ at a step.

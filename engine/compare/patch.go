@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // Relation says how an alternative relates to the setup that it was derived from.
@@ -39,7 +39,7 @@ func Counterpart(of engine.Setup) Alternative {
 	if base := Baseline(of); base.Relation == Unpatched {
 		return base
 	}
-	if recording.Of(of.Scenario()).Origin == recording.OriginGraph {
+	if traceinfo.Of(of.Scenario()).Origin == traceinfo.OriginGraph {
 		return nextGraphVersion(of)
 	}
 	return Alternative{}

@@ -26,8 +26,8 @@ func cellInWords(c engine.Cell) string {
 	switch {
 	case c.Key == "":
 		return "not there"
-	case c.Said() == "–":
+	case c.DisplayText() == "–":
 		return "nothing"
 	}
-	return c.Said()
+	return c.DisplayText()
 }

@@ -9,8 +9,8 @@ import (
 
 // PastBound continues a run from the end of its tail, if a bound with [engine.Budget.Again] has stopped it there. It
 // raises the bound by one, which must change a value.
-func PastBound(source analysis.Source, run *analysis.ExtendedRun) Continuation {
-	raised, bound, ok := raise(source, run)
+func PastBound(backend analysis.Backend, run *analysis.ExtendedRun) Continuation {
+	raised, bound, ok := raise(backend, run)
 	end := run.Trace.Len()
 	if !ok || len(engine.Diff(run.Trace.View(end), raised.Trace.View(raised.Trace.Len()))) == 0 {
 		return Continuation{}
@@ -23,9 +23,9 @@ func PastBound(source analysis.Source, run *analysis.ExtendedRun) Continuation {
 }
 
 // NeededBound returns the bound that would have stopped a run short if it had been lower by one, or zero.
-func NeededBound(source analysis.Source, run *analysis.ExtendedRun) engine.Budget {
+func NeededBound(backend analysis.Backend, run *analysis.ExtendedRun) engine.Budget {
 	for _, bound := range run.Setup.Scenario().Budgets {
-		if lower, ok := move(run.Setup, bound, -1); ok && source.Extend(lower, run.Schedule).Stop == analysis.AtModelBound {
+		if lower, ok := move(run.Setup, bound, -1); ok && backend.Extend(lower, run.Schedule).Stop == analysis.AtModelBound {
 			return bound
 		}
 	}
@@ -33,7 +33,7 @@ func NeededBound(source analysis.Source, run *analysis.ExtendedRun) engine.Budge
 }
 
 // raise returns a run that has stopped at a bound, continued with that bound higher by one.
-func raise(source analysis.Source, run *analysis.ExtendedRun) (raised *analysis.ExtendedRun, bound engine.Budget, ok bool) {
+func raise(backend analysis.Backend, run *analysis.ExtendedRun) (raised *analysis.ExtendedRun, bound engine.Budget, ok bool) {
 	if run.Stop != analysis.AtModelBound {
 		return nil, bound, false
 	}
@@ -42,7 +42,7 @@ func raise(source analysis.Source, run *analysis.ExtendedRun) (raised *analysis.
 		if !ok {
 			continue
 		}
-		if raised := source.Extend(higher, run.Schedule); raised.Trace.Len() > run.Trace.Len() {
+		if raised := backend.Extend(higher, run.Schedule); raised.Trace.Len() > run.Trace.Len() {
 			return raised, bound, true
 		}
 	}

@@ -26,7 +26,7 @@ func followedUpRuns(t *testing.T) (all []address.Address) {
 		for range 3 {
 			events := slices.Clone(preset.Schedule[:random.IntN(len(preset.Schedule)+1)])
 			for range 12 {
-				if can, _ := source.Replay(preset.Setup, events).Next(len(events)); can != nil {
+				if can, _ := backend.Replay(preset.Setup, events).Next(len(events)); can != nil {
 					events = append(events, can[random.IntN(len(can))].Event.Event)
 				}
 			}
@@ -52,30 +52,30 @@ type ending struct {
 
 func endingsOf(at address.Address) (all []ending) {
 	for _, box := range boxesOf(at) {
-		all = append(all, ending{box.Setup.Words(), box.Outcome})
+		all = append(all, ending{box.Setup.Label(), box.Outcome})
 	}
 	return all
 }
 
 func lastState(at address.Address) engine.State {
-	trace := source.Extend(at.Setup, at.Schedule).Trace
+	trace := backend.Extend(at.Setup, at.Schedule).Trace
 	return trace.Steps[trace.Len()].State
 }
 
 func TestEachBoxLeadsToTheOthersAndBack(t *testing.T) {
 	for _, end := range followedUpRuns(t) {
 		boxes := boxesOf(end)
-		if !boxes[1].Of.Extended.EndsBadly() {
+		if !boxes[1].Result.Extended.EndsBadly() {
 			t.Errorf("the patch alone passes %s, want the failure that has led to the follow-up", end)
 		}
-		name, _ := analysis.Analyze(source, end).Preset()
+		name, _ := analysis.Analyze(backend, end).Preset()
 		at := end
 		for _, i := range []int{1, 2, 0, 2, 1, 0, 1, 2} {
 			at = click(t, at, boxes[i].Setup)
 			if diff := gocmp.Diff(endingsOf(end), endingsOf(at)); diff != "" {
 				t.Errorf("%s leads to %s, with other boxes (-want +got):\n%s", end, at, diff)
 			}
-			if got, _ := analysis.Analyze(source, at).Preset(); name != "" && got != name {
+			if got, _ := analysis.Analyze(backend, at).Preset(); name != "" && got != name {
 				t.Errorf("%s leads to %s, which has the preset %q, want %q", end, at, got, name)
 			}
 		}

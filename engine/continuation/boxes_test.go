@@ -15,15 +15,15 @@ import (
 // lastStop returns the end of the run to which the continuations of a run lead, and whether it has a follow-up.
 func lastStop(at address.Address) (end address.Address, hasFollowUp bool) {
 	for {
-		result := analysis.Analyze(source, at)
-		c := continuation.WithFollowUp(source, result.Extended)
-		if result.Extended.Marks.Failure < 0 {
-			c = continuation.PastBound(source, result.Extended)
+		result := analysis.Analyze(backend, at)
+		c := continuation.WithFollowUp(backend, result.Extended)
+		if result.Extended.Landmarks.Failure < 0 {
+			c = continuation.PastBound(backend, result.Extended)
 		}
 		if !c.IsSet() {
 			return at, hasFollowUp
 		}
-		at = c.Address(result).At(len(c.Events))
+		at = c.Address(result).AtStep(len(c.Events))
 		hasFollowUp = c.FollowUp.IsFollowUp()
 	}
 }
@@ -39,13 +39,13 @@ func linkTo(t *testing.T, link string) address.Address {
 }
 
 func boxesOf(at address.Address) []analysis.VersionResult {
-	return analysis.Analyze(source, at).InEachVersion(true).Versions
+	return analysis.Analyze(backend, at).InEachVersion(true).Versions
 }
 
 // click returns the address to which a switch of versions leads, as the next request reads it.
 func click(t *testing.T, at address.Address, setup engine.Setup) address.Address {
 	t.Helper()
-	return linkTo(t, analysis.Analyze(source, at).Switched(at.Under(setup)).String())
+	return linkTo(t, analysis.Analyze(backend, at).Switched(at.WithSetup(setup)).String())
 }
 
 func finalBCSIDs(run *analysis.ExtendedRun) string {
@@ -66,13 +66,13 @@ func TestBoxesReplayTheOrderOfTheirVersions(t *testing.T) {
 	for i, want := range []struct{ code, bcsids string }{{"shipped", "4/2/4"}, {"cap", "4/2/2"}} {
 		box := boxes[i]
 		if box.Setup != compare.Plain(box.Setup) || !box.Setup.Is("d2", want.code) {
-			t.Errorf("box %d has %s, want only the version %s", i, box.Setup.Words(), want.code)
+			t.Errorf("box %d has %s, want only the version %s", i, box.Setup.Label(), want.code)
 		}
-		if got := finalBCSIDs(box.Of.Extended); got != want.bcsids {
+		if got := finalBCSIDs(box.Result.Extended); got != want.bcsids {
 			t.Errorf("with %s, the run ends at %s, want %s", want.code, got, want.bcsids)
 		}
 		if !box.HasValidOrder {
-			t.Errorf("with %s, %s has no valid order", want.code, box.Of.At)
+			t.Errorf("with %s, %s has no valid order", want.code, box.Result.Address)
 		}
 	}
 }
@@ -95,13 +95,13 @@ func TestWayBackToTheFollowUpRestoresTheLink(t *testing.T) {
 func TestOnlyAContinuedRunTakesTheNameOfAPreset(t *testing.T) {
 	continued, _ := lastStop(linkTo(t, "/s/hdds-16810?p=patched-b"))
 	borrowed := continued
-	borrowed.Look.Continues = "report"
+	borrowed.Display.Continues = "report"
 	for link, want := range map[string]string{
 		continued.String():                      "patched-b",
 		borrowed.String():                       "",
 		"/s/hdds-17458?e=a1&x=continues.report": "",
 	} {
-		result := analysis.Analyze(source, linkTo(t, link))
+		result := analysis.Analyze(backend, linkTo(t, link))
 		if got, _ := result.Preset(); got != want {
 			t.Errorf("%s has the preset %q, want %q", link, got, want)
 		}
@@ -121,7 +121,7 @@ func TestFollowUpAddsToTheReadersFixOrNamesIt(t *testing.T) {
 			node: "om1", version: "term-check-lease-fix", replaced: "patch + refuse allow-follower reads",
 		},
 	} {
-		got := continuation.WithFollowUp(source, analysis.Analyze(source, linkTo(t, c.link)).Extended)
+		got := continuation.WithFollowUp(backend, analysis.Analyze(backend, linkTo(t, c.link)).Extended)
 		if !got.IsSet() {
 			t.Errorf("%s: %s has no follow-up", c.name, c.link)
 			continue
@@ -140,7 +140,7 @@ func TestTheBoundThatHasStoppedTheRunIsRaised(t *testing.T) {
 	s.Budgets = slices.Insert(slices.Clone(s.Budgets), 0, engine.Budget{Setting: "failures", Again: engine.Again{Label: "Fail again"}})
 	setup, events, _ := s.Preset("limit-failed-once")
 	setup = compare.WithAllowed(setup, engine.Assignment{Key: "commands", Choice: "1"})
-	c := continuation.PastBound(source, source.Extend(setup, events[:7]))
+	c := continuation.PastBound(backend, backend.Extend(setup, events[:7]))
 	if c.Raised.Setting != "commands" {
 		t.Errorf("the continuation raises the bound %q, want commands", c.Raised.Setting)
 	}

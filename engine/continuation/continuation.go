@@ -33,18 +33,18 @@ func (c Continuation) IsSet() bool { return c.Events != nil }
 
 // Address returns the address of the step From. It keeps the name of the original run, and what the reader looks at.
 func (c Continuation) Address(original *analysis.Result) address.Address {
-	at := original.At.Under(c.Setup)
+	at := original.Address.WithSetup(c.Setup)
 	if !c.Events.HasPrefix(at.Schedule) {
 		at.Schedule = nil // as a branch, these events could not happen
 		at.Branches = nil
 	}
-	at = at.Onto(c.Events, c.From)
+	at = at.BranchTo(c.Events, c.From)
 	if c.FollowUp.IsFollowUp() {
 		at.FollowUp = address.FollowUp{}
 	}
-	at.Look.Ending = true
-	at.Look.Found = original.At.Look.Found
-	at.Look.Continues, _ = original.Preset()
+	at.Display.Ending = true
+	at.Display.Found = original.Address.Display.Found
+	at.Display.Continues, _ = original.Preset()
 	return at
 }
 

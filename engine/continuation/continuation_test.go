@@ -17,7 +17,7 @@ import (
 
 var (
 	reports = scenarios.Verified()
-	source  = analysis.Replaying()
+	backend = analysis.ReplayOnly()
 )
 
 func presetRun(t *testing.T, id, name string) *analysis.ExtendedRun {
@@ -26,20 +26,20 @@ func presetRun(t *testing.T, id, name string) *analysis.ExtendedRun {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return source.Extend(setup, events)
+	return backend.Extend(setup, events)
 }
 
 // wantHelp replays a continuation from its link.
 func wantHelp(t *testing.T, run *analysis.ExtendedRun, c continuation.Continuation) {
 	t.Helper()
 	s := run.Setup.Scenario()
-	link := c.Address(analysis.Analyze(source, address.Of(s, run.Setup, run.Schedule[:run.Own])))
+	link := c.Address(analysis.Analyze(backend, address.Of(s, run.Setup, run.Schedule[:run.StepsBeforeTail])))
 	replayed := analysis.Extend(nil, link.Setup, link.Schedule)
-	if replayed.End != analysis.Well || replayed.Stop == analysis.AtModelBound || replayed.Trace.Len() != len(c.Events) {
+	if replayed.End != analysis.OK || replayed.Stop == analysis.AtModelBound || replayed.Trace.Len() != len(c.Events) {
 		t.Errorf("%s ends as %q (%s) after %d steps, want it well after %d", link, replayed.End, replayed.Stop, replayed.Trace.Len(), len(c.Events))
 	}
-	if c.Left > run.Marks.Failure || c.From >= len(c.Events) {
-		t.Errorf("%s leaves the failure of step %d at step %d, and has %d steps to play", link, run.Marks.Failure, c.Left, len(c.Events)-c.From)
+	if c.Left > run.Landmarks.Failure || c.From >= len(c.Events) {
+		t.Errorf("%s leaves the failure of step %d at step %d, and has %d steps to play", link, run.Landmarks.Failure, c.Left, len(c.Events)-c.From)
 	}
 }
 
@@ -75,12 +75,12 @@ func TestEachFailureWithThePatchHasItsFollowUp(t *testing.T) {
 			setup, events, _ := s.Preset(preset.Name)
 			own := address.Of(s, setup, events)
 			own.Preset = preset.Name
-			patched := analysis.Analyze(source, own.At(0)).Switched(own.Under(patch.With(setup)))
-			run := source.Extend(patched.Setup, patched.Schedule)
-			if run.Marks.Failure < 0 {
+			patched := analysis.Analyze(backend, own.AtStep(0)).Switched(own.WithSetup(patch.With(setup)))
+			run := backend.Extend(patched.Setup, patched.Schedule)
+			if run.Landmarks.Failure < 0 {
 				continue
 			}
-			c := continuation.WithFollowUp(source, run)
+			c := continuation.WithFollowUp(backend, run)
 			if got[s.ID] == nil {
 				got[s.ID] = map[string]string{}
 			}
@@ -101,14 +101,14 @@ func TestFollowUpsOfRandomRunsHelp(t *testing.T) {
 		preset := presetRun(t, start[0], start[1])
 		offered := 0
 		for range 30 {
-			events := slices.Clone(preset.Schedule[:random.IntN(preset.Own+1)])
+			events := slices.Clone(preset.Schedule[:random.IntN(preset.StepsBeforeTail+1)])
 			for range 12 {
-				if can, _ := source.Replay(preset.Setup, events).Next(len(events)); can != nil {
+				if can, _ := backend.Replay(preset.Setup, events).Next(len(events)); can != nil {
 					events = append(events, can[random.IntN(len(can))].Event.Event)
 				}
 			}
-			run := source.Extend(preset.Setup, events)
-			if c := continuation.WithFollowUp(source, run); c.IsSet() {
+			run := backend.Extend(preset.Setup, events)
+			if c := continuation.WithFollowUp(backend, run); c.IsSet() {
 				wantHelp(t, run, c)
 				offered++
 			}
@@ -121,7 +121,7 @@ func TestFollowUpsOfRandomRunsHelp(t *testing.T) {
 
 func TestPatchComesBeforeAFollowUp(t *testing.T) {
 	for _, name := range []string{"report", "mixed", "over-claim"} {
-		if c := continuation.WithFollowUp(source, presetRun(t, "hdds-16810", name)); c.IsSet() {
+		if c := continuation.WithFollowUp(backend, presetRun(t, "hdds-16810", name)); c.IsSet() {
 			t.Errorf("%s gets the follow-up %q, although the patch on all nodes is enough", name, c.FollowUp.Title)
 		}
 	}
@@ -129,16 +129,16 @@ func TestPatchComesBeforeAFollowUp(t *testing.T) {
 
 func TestClientAsksAgain(t *testing.T) {
 	run := presetRun(t, "hdds-17579", "limit")
-	c := continuation.WithFollowUp(source, run)
+	c := continuation.WithFollowUp(backend, run)
 	retry, _ := run.Setup.Scenario().Schedule("a2.s2.f2.rd2-f.ix2.sv2")
-	if !c.Events.HasPrefix(slices.Concat(run.Schedule[:run.Own], retry)) {
+	if !c.Events.HasPrefix(slices.Concat(run.Schedule[:run.StepsBeforeTail], retry)) {
 		t.Errorf("got the events %v, want the preset and then %v", c.Events, retry)
 	}
 }
 
 func TestBoundIsRaisedByOne(t *testing.T) {
 	run := presetRun(t, "hdds-16810", "patched-b")
-	c := continuation.PastBound(source, run)
+	c := continuation.PastBound(backend, run)
 	if raised := c.Setup.Against(run.Setup); !slices.Equal(raised, []engine.Assignment{{Key: "commands", Choice: "2"}}) {
 		t.Fatalf("the continuation changes %v, want commands=2", raised)
 	}
@@ -146,15 +146,15 @@ func TestBoundIsRaisedByOne(t *testing.T) {
 		t.Errorf("got %v from step %d, want the run and its tail first", c.Events, c.From)
 	}
 
-	failing := source.Extend(c.Setup, c.Events)
-	if again := continuation.PastBound(source, failing); again.IsSet() {
+	failing := backend.Extend(c.Setup, c.Events)
+	if again := continuation.PastBound(backend, failing); again.IsSet() {
 		t.Errorf("a run that no bound has stopped goes on with %v", again.Setup.Against(c.Setup))
 	}
-	cured := continuation.WithFollowUp(source, failing)
-	if bound := continuation.NeededBound(source, source.Extend(cured.Setup, cured.Events)); bound.Setting != "commands" {
+	cured := continuation.WithFollowUp(backend, failing)
+	if bound := continuation.NeededBound(backend, backend.Extend(cured.Setup, cured.Events)); bound.Setting != "commands" {
 		t.Errorf("the follow-up has needed the bound %q, want commands", bound.Setting)
 	}
-	if bound := continuation.NeededBound(source, presetRun(t, "hdds-16810", "patched-b-answered")); bound.Setting != "" {
+	if bound := continuation.NeededBound(backend, presetRun(t, "hdds-16810", "patched-b-answered")); bound.Setting != "" {
 		t.Errorf("a run with one round has needed the bound %q, want none", bound.Setting)
 	}
 }

@@ -14,13 +14,13 @@ import (
 // the same property, and fails nowhere that the patch passes. So the list may grow when a search ends.
 //
 // Follow-ups that add to the run's own fix come first, and among them the smallest.
-func FollowUps(source analysis.Source, run *analysis.ExtendedRun) []patch.Column {
+func FollowUps(backend analysis.Backend, run *analysis.ExtendedRun) []patch.Column {
 	plan := patch.Of(run.Setup.Scenario())
-	if run.Marks.Failure < 0 || !plan.HasFollowUps() {
+	if run.Landmarks.Failure < 0 || !plan.HasFollowUps() {
 		return nil
 	}
 	var adding, replacing []patch.Column
-	grid := plan.Compare(source.Searched)
+	grid := plan.Compare(backend.Searched)
 	for _, i := range grid.FollowUps() {
 		setup, isAllowed := grid.Columns[i].In(run.Setup)
 		if !isAllowed || setup == run.Setup || !grid.IsSafe(i) || !hasFailureOf(grid.Closed(i), run) {
@@ -38,16 +38,16 @@ func FollowUps(source analysis.Source, run *analysis.ExtendedRun) []patch.Column
 // WithFollowUp replays a failing run with the first of its [FollowUps] with which it ends well.
 //
 // There is no continuation if the patch alone would do, unless the follow-up adds to one that the run has already.
-func WithFollowUp(source analysis.Source, run *analysis.ExtendedRun) Continuation {
+func WithFollowUp(backend analysis.Backend, run *analysis.ExtendedRun) Continuation {
 	_, hasFollowUp := patch.Of(run.Setup.Scenario()).FollowUpOf(run.Setup)
-	for _, followUp := range FollowUps(source, run) {
+	for _, followUp := range FollowUps(backend, run) {
 		setup, _ := followUp.In(run.Setup)
 		replaced := replacedFix(run.Setup, setup)
 		addsToFollowUp := hasFollowUp && replaced == ""
-		if !addsToFollowUp && isCuredByPatch(source, run) {
+		if !addsToFollowUp && isCuredByPatch(backend, run) {
 			break
 		}
-		if c := replay(source, run, setup); c.IsSet() {
+		if c := replay(backend, run, setup); c.IsSet() {
 			c.FollowUp = followUp
 			c.Replaced = replaced
 			return c
@@ -69,33 +69,33 @@ func replacedFix(from, to engine.Setup) string {
 }
 
 // isCuredByPatch reports whether a run that lacks the patch alone passes with it.
-func isCuredByPatch(source analysis.Source, run *analysis.ExtendedRun) bool {
+func isCuredByPatch(backend analysis.Backend, run *analysis.ExtendedRun) bool {
 	patched, _ := compare.PlainRole(run.Setup, engine.SetupPatched)
-	events := analysis.Carry(source, run.Schedule[:run.Own], run.Setup, patched)
-	return patched != run.Setup && source.Extend(patched, events).Marks.Failure < 0
+	events := analysis.Carry(backend, run.Schedule[:run.StepsBeforeTail], run.Setup, patched)
+	return patched != run.Setup && backend.Extend(patched, events).Landmarks.Failure < 0
 }
 
 // hasFailureOf reports whether one of the rows is about a property that a run violates at its failure.
 func hasFailureOf(rows []patch.Row, run *analysis.ExtendedRun) bool {
-	return slices.ContainsFunc(run.Trace.Steps[run.Marks.Failure].Verdicts, func(v engine.PropertyStatus) bool {
-		return v.Outcome == engine.Broken && slices.ContainsFunc(rows, func(row patch.Row) bool { return row.HasProperty(v.Property) })
+	return slices.ContainsFunc(run.Trace.Steps[run.Landmarks.Failure].Properties, func(v engine.PropertyStatus) bool {
+		return v.Result == engine.Violated && slices.ContainsFunc(rows, func(row patch.Row) bool { return row.HasProperty(v.Property) })
 	})
 }
 
 // replay returns the continuation of a run with other versions, or none unless it ends well. A client repeats a
 // request that these versions have refused, and a bound that stops the run is raised.
-func replay(source analysis.Source, run *analysis.ExtendedRun, setup engine.Setup) Continuation {
-	own := run.Schedule[:run.Own]
-	events := analysis.Carry(source, own, run.Setup, setup)
-	f := withRetry(source, source.Extend(setup, events), run)
+func replay(backend analysis.Backend, run *analysis.ExtendedRun, setup engine.Setup) Continuation {
+	own := run.Schedule[:run.StepsBeforeTail]
+	events := analysis.Carry(backend, own, run.Setup, setup)
+	f := withRetry(backend, backend.Extend(setup, events), run)
 	var bound engine.Budget
 	for f.Stop == analysis.AtModelBound {
 		var canRaise bool
-		if f, bound, canRaise = raise(source, f); !canRaise {
+		if f, bound, canRaise = raise(backend, f); !canRaise {
 			return Continuation{}
 		}
 	}
-	if f.End != analysis.Well {
+	if f.End != analysis.OK {
 		return Continuation{}
 	}
 	c := of(f)
@@ -106,18 +106,18 @@ func replay(source analysis.Source, run *analysis.ExtendedRun, setup engine.Setu
 }
 
 // withRetry lets a client ask again, if the failure of the original run was a wrong answer that f has refused to give.
-func withRetry(source analysis.Source, f, original *analysis.ExtendedRun) *analysis.ExtendedRun {
-	answer := original.Trace.Steps[original.Marks.Failure].Event
-	if original.Marks.Failure == 0 || original.Trace.Event(original.Marks.Failure).Group != engine.GroupClient {
+func withRetry(backend analysis.Backend, f, original *analysis.ExtendedRun) *analysis.ExtendedRun {
+	answer := original.Trace.Steps[original.Landmarks.Failure].Event
+	if original.Landmarks.Failure == 0 || original.Trace.Event(original.Landmarks.Failure).Group != engine.GroupClient {
 		return f
 	}
-	own := source.Replay(f.Setup, f.Schedule[:f.Own])
+	own := backend.Replay(f.Setup, f.Schedule[:f.StepsBeforeTail])
 	for _, step := range slices.Backward(own.Steps[1:]) {
 		if step.Event == answer && step.Happened() {
 			break
 		}
 		if step.Event == answer {
-			return source.Extend(f.Setup, slices.Concat(f.Schedule[:f.Own], carry.Retry(own, answer)))
+			return backend.Extend(f.Setup, slices.Concat(f.Schedule[:f.StepsBeforeTail], carry.Retry(own, answer)))
 		}
 	}
 	return f
@@ -131,7 +131,7 @@ func lastAlikeSteps(failing *analysis.ExtendedRun, other engine.Trace) (ofFailin
 	isValue := func(c engine.Change) bool {
 		return !slices.ContainsFunc(counters, func(counter engine.Change) bool { return counter.Key == c.Key })
 	}
-	ownSteps := stepsTaken(own, failing.Marks.Failure)
+	ownSteps := stepsTaken(own, failing.Landmarks.Failure)
 	otherSteps := stepsTaken(other, other.Len()-1) // the last step is left to play
 	for n := min(len(ownSteps), len(otherSteps)) - 1; n >= 0; n-- {
 		i, j := ownSteps[n], otherSteps[n]

@@ -62,7 +62,7 @@ func Against(t *testing.T, s *engine.Scenario, c Comparison) {
 				p.playPresetPrefix(s.Presets[random.IntN(len(s.Presets))], random)
 			}
 			if !p.playRandomEvents(random, happened) {
-				t.Fatalf("%s after %s:\n%s", u.Words(), strings.Join(p.playedEvents, "."), strings.Join(p.differences, "\n"))
+				t.Fatalf("%s after %s:\n%s", u.Label(), strings.Join(p.playedEvents, "."), strings.Join(p.differences, "\n"))
 			}
 		}
 		if c.IsSample && len(happened) > 0 {
@@ -210,7 +210,7 @@ func (p *pairedRun) compareStates() [][]engine.EventInfo {
 	for _, v := range p.machine.Check(p.state) {
 		want, known := fails[v.Property]
 		if (known || v.Kind == engine.KindAlways) && (v.Reason != "") != want {
-			p.noteDifference("%s %s (%s), in the reference it fails: %v", v.Property, v.Outcome, v.Reason, want)
+			p.noteDifference("%s %s (%s), in the reference it fails: %v", v.Property, v.Result, v.Reason, want)
 		}
 	}
 	return possible

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/claim"
-	"interleave/engine/report/claims"
+	"interleave/engine/report/claimcheck"
 )
 
 // Claims checks each claim of a scenario with [Claim]. With -update it instead writes the answers
@@ -15,7 +15,7 @@ import (
 func Claims(t *testing.T, s *engine.Scenario, file string) {
 	t.Helper()
 	updated := slices.Clone(s.Claims)
-	search := claims.Once()
+	search := claimcheck.Once()
 	for i, c := range updated {
 		if !*update {
 			t.Run(c.ID, func(t *testing.T) { Claim(t, s, c, search) })
@@ -31,7 +31,7 @@ func Claims(t *testing.T, s *engine.Scenario, file string) {
 }
 
 // Claim checks that a claim gets the answer that it expects, and that its control run gets another one.
-func Claim(t *testing.T, s *engine.Scenario, c claim.Claim, search claims.Searcher) {
+func Claim(t *testing.T, s *engine.Scenario, c claim.Claim, search claimcheck.Searcher) {
 	t.Helper()
 	r := executeClaim(t, s, c, search)
 	if c.Context() {
@@ -47,9 +47,9 @@ func Claim(t *testing.T, s *engine.Scenario, c claim.Claim, search claims.Search
 	}
 }
 
-func executeClaim(t *testing.T, s *engine.Scenario, c claim.Claim, search claims.Searcher) claims.Row {
+func executeClaim(t *testing.T, s *engine.Scenario, c claim.Claim, search claimcheck.Searcher) claimcheck.Row {
 	t.Helper()
-	r, err := claims.Execute(t.Context(), s, c, search)
+	r, err := claimcheck.Execute(t.Context(), s, c, search)
 	if err != nil {
 		t.Fatal(err)
 	}

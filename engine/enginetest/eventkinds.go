@@ -27,7 +27,7 @@ func eventKindFaults(s *engine.Scenario) (faults []string) {
 	for _, c := range findClashes(s) {
 		if c.kind.OneAtATime {
 			const format = "%s and %s can both happen in %q, but their kind is OneAtATime"
-			return append(faults, fmt.Sprintf(format, c.first.Event, c.second.Event, c.setup.Words()))
+			return append(faults, fmt.Sprintf(format, c.first.Event, c.second.Event, c.setup.Label()))
 		}
 	}
 	return faults

@@ -15,7 +15,7 @@ func TestDraftPassesLint(t *testing.T) { enginetest.Lint(t, enginetest.Failing(e
 func TestLintAtTheEnd(t *testing.T) {
 	s := *hdds13086.Scenario()
 	s.Presets = []engine.Preset{{Name: "report", Headline: "asked-in-the-end", Setup: "patched", Events: "rq1.dp1.mv4.rq1.dp1.p1.f3"}}
-	s.Answer = "" // it cites the other presets
+	s.AnswerText = "" // it cites the other presets
 	ready, err := s.Ready()
 	if err != nil {
 		t.Fatal(err)

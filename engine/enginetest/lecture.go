@@ -26,7 +26,7 @@ func lectureFaults(lecture *walkthrough.Lecture) []string {
 		return strings.Split(err.Error(), "\n")
 	}
 	vocabulary := diagramVocabulary{shown: map[string]bool{}, names: map[string]bool{}}
-	var texts []walkthrough.Part
+	var texts []walkthrough.NarratedState
 	for _, stop := range lecture.Stops {
 		w, _ := stop.Read() // Check has read it
 		i, _ := walkthrough.Find(w.Abouts(), stop.At)
@@ -52,10 +52,10 @@ func lectureFaults(lecture *walkthrough.Lecture) []string {
 }
 
 // ownTexts returns each text of a lecture's own chapter as a part.
-func ownTexts(c walkthrough.Chapter) []walkthrough.Part {
-	parts := []walkthrough.Part{c.Before, c.Shown}
+func ownTexts(c walkthrough.Chapter) []walkthrough.NarratedState {
+	narrateds := []walkthrough.NarratedState{c.Before, c.Shown}
 	for _, panel := range c.Panels {
-		parts = append(parts, panel.Failure)
+		narrateds = append(narrateds, panel.Failure)
 	}
 	if c.Ask != nil {
 		question := c.Before
@@ -63,7 +63,7 @@ func ownTexts(c walkthrough.Chapter) []walkthrough.Part {
 		for _, choice := range c.Ask.Choices {
 			question.Text += "\n\n" + choice.Text + "\n\n" + choice.Why
 		}
-		parts = append(parts, question)
+		narrateds = append(narrateds, question)
 	}
-	return parts
+	return narrateds
 }

@@ -14,7 +14,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/claim"
-	"interleave/engine/explore/rollout"
+	"interleave/engine/explore/checkplan"
 	"interleave/engine/systems"
 )
 
@@ -61,7 +61,7 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	reportUnfinished(t, s, s.DraftDefaults()...)
 	reportUnfinished(t, s, slices.Concat(s.Warnings, s.StalePresets(), ModelFaults(s), eventKindFaults(s))...)
 	reportUnfinished(t, s, standingFaults(s)...)
-	reportUnfinished(t, s, rollout.New(s).Mistakes...)
+	reportUnfinished(t, s, checkplan.New(s).Mistakes...)
 	m := s.Build(s.Default())
 	lintEvents(t, s, m)
 	lintFilterAndParameters(t, s)
@@ -274,7 +274,7 @@ func lintPreset(t *testing.T, s *engine.Scenario, p engine.Preset) {
 	}
 	m := s.Build(setup)
 	trace := engine.Replay(m, schedule)
-	if fault := headlineFault(p, trace.Steps[0].Verdicts); fault != "" {
+	if fault := headlineFault(p, trace.Steps[0].Properties); fault != "" {
 		t.Error(fault)
 	}
 	lintViolationCells(t, p, trace)
@@ -287,7 +287,7 @@ func lintPreset(t *testing.T, s *engine.Scenario, p engine.Preset) {
 func lintViolationCells(t *testing.T, p engine.Preset, trace engine.Trace) {
 	t.Helper()
 	for n := range trace.Steps {
-		for _, v := range trace.Broken(n) {
+		for _, v := range trace.Violations(n) {
 			if len(v.Cells) == 0 {
 				t.Errorf("preset %s, step %d: no cell shows that %s is violated: end its reason with \" @ \" and the key of a cell", p.Name, n, v.Property)
 			}

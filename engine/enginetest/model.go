@@ -107,7 +107,7 @@ func emptyReasonFaults(u engine.Setup) []string {
 			}
 		}
 		for _, v := range m.Check(state) {
-			if v.Outcome == engine.Broken && strings.TrimSpace(v.Reason) == "" {
+			if v.Result == engine.Violated && strings.TrimSpace(v.Reason) == "" {
 				say(v.Property, n, "%s is violated and does not say how: name the component and the values", v.Property)
 			}
 		}
@@ -148,7 +148,7 @@ func bugAndFixFaults(s *engine.Scenario) []string {
 			return ok && a.Verdict == verdict
 		})
 	}
-	if !has(engine.Broken) && !has(engine.Unknown) {
+	if !has(engine.Violated) && !has(engine.Unknown) {
 		return []string{fmt.Sprintf("no declared setup violates %s, the property that the preset report is about: a model that cannot fail shows nothing", quote.Input(violated))}
 	}
 	idle := ""
@@ -173,7 +173,7 @@ func bugAndFixFaults(s *engine.Scenario) []string {
 
 // mayShowProgress reports whether an answer is about a liveness or reachability property that is met, or is
 // still undecided. Unlike an invariant, such a property can show that the model gets something done.
-func mayShowProgress(a explore.Answer) bool {
+func mayShowProgress(a explore.PropertyResult) bool {
 	if a.Kind == engine.KindAlways {
 		return false
 	}

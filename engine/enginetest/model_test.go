@@ -25,7 +25,7 @@ func (m lacking) Events() []engine.EventInfo {
 	return all
 }
 
-func (m lacking) Choices(s engine.State) []engine.Choice {
+func (m lacking) Choices(s engine.State) []engine.CandidateEvent {
 	all := m.Machine.Choices(s)
 	for i := range all {
 		if m.what == "guard" && all[i].Event.Action == "write" {

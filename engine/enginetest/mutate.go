@@ -60,7 +60,7 @@ func (m *Mutable[S]) isDetectedIn(t *testing.T, mutation Mutation[S], u engine.S
 	before := m.before[u]
 	now := m.summarizeSearch(model)
 	if now != before {
-		t.Logf("%s: in setup %s %s, otherwise %s", mutation.Name, u.Words(), now, before)
+		t.Logf("%s: in setup %s %s, otherwise %s", mutation.Name, u.Label(), now, before)
 		return true
 	}
 	return false

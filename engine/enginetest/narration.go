@@ -60,9 +60,9 @@ func stripTermBrackets(text string) string {
 func quoteOnOneLine(text string) string { return quote.Input(strings.Join(strings.Fields(text), " ")) }
 
 // checkNarration reports terms that do not exist, HTML, and values that are not shown.
-func (l *linter) checkNarration(p walkthrough.Part, on diagramVocabulary) {
+func (l *linter) checkNarration(p walkthrough.NarratedState, on diagramVocabulary) {
 	for _, m := range termForm.FindAllStringSubmatch(p.Text, -1) {
-		if _, ok := systems.Of(p.At.Scenario).Term(m[1]); !ok {
+		if _, ok := systems.Of(p.Address.Scenario).Term(m[1]); !ok {
 			l.addFault(m[0], "the glossary has no [[%s]]: add it to the Glossary of the scenario's System, or write it without brackets", m[1])
 		}
 	}
@@ -122,21 +122,21 @@ type diagramVocabulary struct {
 	all   []engine.Value
 }
 
-func newDiagramVocabulary(p walkthrough.Part) diagramVocabulary {
+func newDiagramVocabulary(p walkthrough.NarratedState) diagramVocabulary {
 	on := diagramVocabulary{shown: map[string]bool{}, names: map[string]bool{}, all: p.Values()}
 	cells, _ := p.Told()
 	for _, key := range cells {
 		if c, ok := p.Cell(key); ok {
-			on = on.withWordsOf(c.Value + " " + c.Said())
+			on = on.withWordsOf(c.Value + " " + c.DisplayText())
 		}
 	}
 	for _, v := range on.all {
 		addWords(on.names, v.Key+" "+v.Value)
 	}
-	for _, c := range p.At.Scenario.Components {
+	for _, c := range p.Address.Scenario.Components {
 		addWords(on.names, c.Key+" "+c.Title)
 	}
-	for _, sw := range p.At.Scenario.Switches {
+	for _, sw := range p.Address.Scenario.Switches {
 		for _, version := range sw.Choices {
 			addWords(on.shown, version.Title)
 		}
@@ -144,7 +144,7 @@ func newDiagramVocabulary(p walkthrough.Part) diagramVocabulary {
 	for _, m := range termForm.FindAllStringSubmatch(p.Text, -1) {
 		addWords(on.shown, m[1])
 	}
-	for _, term := range systems.Of(p.At.Scenario).Glossary {
+	for _, term := range systems.Of(p.Address.Scenario).Glossary {
 		if capitals.MatchString(term.Name) { // an abbreviation, not a value
 			on.shown[term.Name] = true
 		}
@@ -154,7 +154,7 @@ func newDiagramVocabulary(p walkthrough.Part) diagramVocabulary {
 }
 
 // diagramText returns all words in the diagram of a part. Without a declared scene, it shows every cell.
-func diagramText(p walkthrough.Part) string {
+func diagramText(p walkthrough.NarratedState) string {
 	run := p.Trace()
 	var texts []string
 	if run.Len() > 0 {
@@ -164,7 +164,7 @@ func diagramText(p walkthrough.Part) string {
 	if !ok {
 		for _, v := range p.Values() {
 			cell, _ := p.Cell(v.Key)
-			texts = append(texts, cell.Label, cell.Said())
+			texts = append(texts, cell.Label, cell.DisplayText())
 		}
 	}
 	for _, node := range drawing.Nodes {

@@ -52,7 +52,7 @@ func sceneFaults(s *engine.Scenario, agree func(engine.Setup, engine.View, scene
 		if checkers[setup] == nil {
 			checkers[setup] = &sceneChecker{setup: setup, agree: agree, drawn: map[string]string{}}
 		}
-		run := engine.Replay(setup.Machine(), schedule).Ended()
+		run := engine.Replay(setup.Machine(), schedule).Finalized()
 		for n := range run.Steps {
 			if err := checkers[setup].check(run, n); err != nil {
 				if !named[err.Error()] {
@@ -116,7 +116,7 @@ func (c *sceneChecker) check(run engine.Trace, n int) error {
 	}
 	c.layout = layout
 	view := run.View(n)
-	if err := cmp.Or(checkFailureMatchesVerdicts(drawing, run.Steps[n].Verdicts), checkTimeline(c.setup.Scenario(), run, n)); err != nil {
+	if err := cmp.Or(checkFailureMatchesVerdicts(drawing, run.Steps[n].Properties), checkTimeline(c.setup.Scenario(), run, n)); err != nil {
 		return err
 	}
 	if err := checkKeyEvent(drawing, run.KeyEvent(n)); err != nil {
@@ -243,7 +243,7 @@ func describeLayoutChange(before, after []layoutPart) string {
 // violated, or marks no failure while one is. A violated property needs no flag if it names a cell that the
 // scene shows, because the diagram marks that.
 func checkFailureMatchesVerdicts(drawing scene.Scene, verdicts []engine.PropertyStatus) error {
-	violated := slices.DeleteFunc(slices.Clone(verdicts), func(v engine.PropertyStatus) bool { return !v.Defect() })
+	violated := slices.DeleteFunc(slices.Clone(verdicts), func(v engine.PropertyStatus) bool { return !v.IsRequiredViolation() })
 	switch hasFailure := drawing.HasFlag(scene.Harm); {
 	case len(violated) == 0 && (hasFailure || drawing.HasFlag(scene.Cause)):
 		return fmt.Errorf("the scene marks a failure or a cause, but no property is violated")

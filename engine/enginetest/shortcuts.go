@@ -37,7 +37,7 @@ func lintFilterAndParameters(t *testing.T, s *engine.Scenario) {
 		}
 		machines = append(machines, m)
 		if fault := findFilterOrParameterFault(m, twin, rand.New(rand.NewPCG(1, uint64(i)))); fault != "" {
-			t.Errorf("%s, setup %s: %s", s.ID, setup.Words(), fault)
+			t.Errorf("%s, setup %s: %s", s.ID, setup.Label(), fault)
 		}
 	}
 }

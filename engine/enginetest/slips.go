@@ -17,7 +17,7 @@ import (
 // failTestOnModelPanic must be deferred by a check. It ends the test with one sentence if the model
 // panics.
 func failTestOnModelPanic(t *testing.T) {
-	if f := engine.Failed(recover()); f != nil {
+	if f := engine.PanicFrom(recover()); f != nil {
 		if where := f.Where(); where != "" {
 			t.Fatalf("%v (%s)", f, where)
 		}
@@ -74,7 +74,7 @@ func unknownNameFaults(s *engine.Scenario) []string {
 	}
 	for _, p := range s.Presets {
 		if setup, schedule, err := s.Preset(p.Name); err == nil {
-			used.collectFromRun(engine.Replay(setup.Machine(), schedule).Ended())
+			used.collectFromRun(engine.Replay(setup.Machine(), schedule).Finalized())
 		}
 	}
 	random := rand.New(rand.NewPCG(1, 3))
@@ -117,8 +117,8 @@ func (used usedNames) collectFromRun(run engine.Trace) {
 			c.Event = string(run.Event(n).Event)
 		}
 		c.Asked = func(property string) { used.properties[property] = "the Scene" }
-		for _, v := range step.Verdicts {
-			if v.Defect() {
+		for _, v := range step.Properties {
+			if v.IsRequiredViolation() {
 				c.Broken = append(c.Broken, v.Property)
 			}
 		}

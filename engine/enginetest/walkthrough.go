@@ -185,7 +185,7 @@ func (l *linter) checkChapter(c walkthrough.Chapter) {
 		for _, t := range c.Experiment.Trials {
 			t.Text = t.Headline + ". " + t.Text
 			if !t.IsKnown {
-				l.checkPart(t.Part, before.mergedWith(newDiagramVocabulary(t.Part)), "")
+				l.checkPart(t.NarratedState, before.mergedWith(newDiagramVocabulary(t.NarratedState)), "")
 			}
 		}
 		return
@@ -199,7 +199,7 @@ func (l *linter) checkChapter(c walkthrough.Chapter) {
 		for _, d := range c.Move.Detours {
 			prompt.Text = d.Label
 			l.checkNarration(prompt, before)
-			l.checkNarration(d.Part, before.mergedWith(newDiagramVocabulary(d.Part)))
+			l.checkNarration(d.NarratedState, before.mergedWith(newDiagramVocabulary(d.NarratedState)))
 		}
 	}
 	if c.Ask != nil {
@@ -225,7 +225,7 @@ func resultVocabulary(c walkthrough.Chapter) diagramVocabulary {
 
 // checkPart reports the faults of a state and its text. missing is the advice to give if the text is empty. If
 // missing is "", the text is optional.
-func (l *linter) checkPart(p walkthrough.Part, on diagramVocabulary, missing string) {
+func (l *linter) checkPart(p walkthrough.NarratedState, on diagramVocabulary, missing string) {
 	if missing != "" && strings.TrimSpace(p.Text) == "" {
 		l.addFault("", "a text is missing: %s", missing)
 		return

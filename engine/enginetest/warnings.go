@@ -11,7 +11,7 @@ import (
 // lintWarnings describes what has no effect in a report and its folder.
 func lintWarnings(folder fs.FS, s *engine.Scenario) []string {
 	var warnings []string
-	_ = engine.Contain(func() { // the other checks report a panic
+	_ = engine.CatchPanic(func() { // the other checks report a panic
 		warnings = slices.Concat(s.Oversights(), untriedActionWarnings(s), eventKindWarnings(s))
 	})
 	for _, name := range unembeddedFiles(folder, s) {
@@ -46,7 +46,7 @@ func untriedActionWarnings(s *engine.Scenario) (warnings []string) {
 // unembeddedFiles returns the files of a report's folder whose text the scenario lacks.
 func unembeddedFiles(folder fs.FS, s *engine.Scenario) (names []string) {
 	for name, text := range map[string]string{
-		"answer.txt": s.Answer, "claims.txt": s.ClaimsText, "compared.txt": s.Compared, "mutants.txt": s.Mutants,
+		"answer.txt": s.AnswerText, "claims.txt": s.ClaimsText, "compared.txt": s.Compared, "mutants.txt": s.Mutants,
 		"verdicts.txt": s.Verdicts, "verdicts-report.txt": s.ReportVerdicts, "verdicts-abstract.txt": s.AbstractVerdicts,
 	} {
 		if onDisk, _ := fs.ReadFile(folder, name); len(onDisk) > 0 && text == "" {

@@ -10,8 +10,8 @@ import (
 
 // answerAll returns an answer for every property, in declaration order. r is the result of finding
 // the states. If a limit or ctx cuts an answer short, that is recorded in r.
-func (s *search) answerAll(ctx context.Context, r *Result) []Answer {
-	answers := make([]Answer, len(s.properties))
+func (s *search) answerAll(ctx context.Context, r *Result) []PropertyResult {
+	answers := make([]PropertyResult, len(s.properties))
 	var eventually []int
 	for i, v := range s.properties {
 		answers[i] = unknownAnswer(v)
@@ -37,7 +37,7 @@ func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Re
 	inParallel(threads, func(int, int) {
 		for i := int(next.Add(1)) - 1; i < len(properties); i = int(next.Add(1)) - 1 {
 			results[i] = *r
-			panics[i] = engine.Contain(func() { answer(&results[i], properties[i]) })
+			panics[i] = engine.CatchPanic(func() { answer(&results[i], properties[i]) })
 		}
 	})
 	before := r.Ended
@@ -54,10 +54,10 @@ func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Re
 
 // answerStateProperty fills in a for an always- or a reachable-property, from the first state found
 // that violates or meets it. Without such a state, the verdict stays unknown unless r is complete.
-func (s *search) answerStateProperty(r *Result, property int, a *Answer) {
+func (s *search) answerStateProperty(r *Result, property int, a *PropertyResult) {
 	count := s.total.Properties[property]
 	a.States = count.States
-	found := engine.Broken
+	found := engine.Violated
 	none := engine.Holds
 	if a.Kind == engine.KindReachable {
 		found = engine.Reached
@@ -76,7 +76,7 @@ func (s *search) answerStateProperty(r *Result, property int, a *Answer) {
 // violationReasonAt returns why a property fails in state n.
 func (s *search) violationReasonAt(n, property int) string {
 	defer func() { // only this call formats the reason, so it may panic although the search did not
-		if f := engine.Failed(recover()); f != nil {
+		if f := engine.PanicFrom(recover()); f != nil {
 			f.Number = n
 			panic(f)
 		}

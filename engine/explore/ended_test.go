@@ -17,7 +17,7 @@ func TestEndedAsSearched(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := drawn(t)
 		for i, a := range explore.Search(context.Background(), m, explore.Options{}).Answers {
-			if a.Kind == engine.KindEventually && a.Found() && !violatedAtTheEnd(m, a.Schedule, i) {
+			if a.Kind == engine.KindEventually && a.HasSchedule() && !violatedAtTheEnd(m, a.Schedule, i) {
 				t.Fatalf("the counterexample of %s, %v, does not violate it at its end", a.Name, a.Schedule)
 			}
 		}
@@ -35,8 +35,8 @@ func TestEndedAsSearched(t *testing.T) {
 }
 
 func violatedAtTheEnd(m engine.Machine, run engine.Schedule, property int) bool {
-	t := engine.Replay(m, run).Ended()
-	return t.Steps[t.Len()].Verdicts[property].Outcome == engine.Broken
+	t := engine.Replay(m, run).Finalized()
+	return t.Steps[t.Len()].Properties[property].Result == engine.Violated
 }
 
 // happening leaves out the events that cannot happen in their turn.
@@ -55,11 +55,11 @@ func happening(m engine.Machine, events []engine.EventInfo) engine.Schedule {
 
 // isCounterexample tries every way in which a run can be over.
 func isCounterexample(m engine.Machine, run engine.Schedule, property int) bool {
-	ways := []explore.Answer{{Finish: engine.DeadEnd, Loop: -1}, {Finish: engine.Standstill, Loop: -1}}
+	ways := []explore.PropertyResult{{Finish: engine.DeadEnd, Loop: -1}, {Finish: engine.Standstill, Loop: -1}}
 	for n := range run {
-		ways = append(ways, explore.Answer{Finish: engine.Loop, Loop: n})
+		ways = append(ways, explore.PropertyResult{Finish: engine.Loop, Loop: n})
 	}
-	return slices.ContainsFunc(ways, func(a explore.Answer) bool {
+	return slices.ContainsFunc(ways, func(a explore.PropertyResult) bool {
 		a.Kind = engine.KindEventually
 		a.Schedule = run
 		a.Reason = "asked for by witness"

@@ -20,7 +20,7 @@ const livenessBytesPerState = 4 * 13
 //
 // If both kinds exist, the shorter one is reported. The length of a cycling run includes its loop. On
 // a tie, the run that stops is reported.
-func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property int, a *Answer) {
+func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property int, a *PropertyResult) {
 	if s.checkInterrupted(ctx, r) {
 		return
 	}
@@ -58,7 +58,7 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 			s.setStopCounterexample(g, stop, a)
 			return
 		}
-		a.Verdict = engine.Broken
+		a.Verdict = engine.Violated
 		a.Schedule = s.toSchedule(append(path, loop...))
 		a.Reason = s.violationReasonAt(int(cycle.entry), property)
 		a.Finish = engine.Loop
@@ -68,8 +68,8 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 
 // setStopCounterexample fills in a with a counterexample to g's eventually-property that ends in
 // the given state, where no fair event is enabled.
-func (s *search) setStopCounterexample(g *subgraph, stop int, a *Answer) {
-	a.Verdict = engine.Broken
+func (s *search) setStopCounterexample(g *subgraph, stop int, a *PropertyResult) {
+	a.Verdict = engine.Violated
 	a.Schedule = s.toSchedule(g.pathTo(stop))
 	a.Reason = s.violationReasonAt(stop, g.property)
 	a.Finish = g.stopKindAt(stop)

@@ -13,7 +13,7 @@ const shorteningSteps = 400_000
 
 // answerFromShortestRun fills in a with the number of random runs that violate or meet a property, and
 // the shortest schedule that it can make from the ones kept. If there are none, a stays unknown.
-func (s *simulation) answerFromShortestRun(property int, a *Answer) {
+func (s *simulation) answerFromShortestRun(property int, a *PropertyResult) {
 	found := s.total.properties[property]
 	a.Runs = found.runs
 	if a.Runs == 0 {
@@ -25,10 +25,10 @@ func (s *simulation) answerFromShortestRun(property int, a *Answer) {
 	w.Watched = []int{property}
 	for i, e := range found.examples {
 		w.RandomRun(s.options.Seed, e.run, s.options.MaxDepth)
-		if w.DecidedAt[property] != e.steps {
+		if w.InevitableAt[property] != e.steps {
 			panic(nondeterminismPanic())
 		}
-		if f := engine.Contain(func() { shortenRun(w, property) }); f != nil { // shortening tries new runs, which may panic
+		if f := engine.CatchPanic(func() { shortenRun(w, property) }); f != nil { // shortening tries new runs, which may panic
 			panic(s.locatePanicByReplay(f, w.Events))
 		}
 		if i == 0 || len(w.Events) < len(best) {
@@ -43,7 +43,7 @@ func (s *simulation) answerFromShortestRun(property int, a *Answer) {
 // shortenRun removes events from the walker's run as long as it still violates or meets the property, and
 // leaves the result in the walker. For an eventually-property, each attempt gets a new tail.
 func shortenRun(w *walk.Walker, property int) {
-	needed := w.DecidedAt[property]
+	needed := w.InevitableAt[property]
 	if w.Properties[property].Kind == engine.KindEventually {
 		needed = w.TailStart
 	}
@@ -51,7 +51,7 @@ func shortenRun(w *walk.Walker, property int) {
 	t.try = func(events []int) ([]int, bool) {
 		w.ReplayUntilDecided(events, property)
 		t.eventsLeft -= len(w.Events) - w.TailStart
-		return slices.Clone(w.Events[:w.TailStart]), w.DecidedAt[property] != walk.Undecided
+		return slices.Clone(w.Events[:w.TailStart]), w.InevitableAt[property] != walk.Undecided
 	}
 	w.ReplayUntilDecided(t.removePairs(t.minimize(slices.Clone(w.Events[:needed]))), property)
 }
@@ -59,7 +59,7 @@ func shortenRun(w *walk.Walker, property int) {
 // confirmByReplay replays schedule with [engine.Replay], as pages do, and sets a's verdict,
 // schedule and reason for the given property. The tail, which begins at step tail, is cut where its
 // loop first closes. It panics if the replay does not violate or meet the property.
-func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, property int, a *Answer) {
+func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, property int, a *PropertyResult) {
 	trace := engine.Replay(s.machine, schedule)
 	seen := map[engine.State]bool{}
 	for n, step := range trace.Steps {
@@ -71,10 +71,10 @@ func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, property in
 			continue
 		}
 		run := engine.Trace{Machine: s.machine, Steps: trace.Steps[:n+1]}
-		if outcome := run.Ended().Steps[n].Verdicts[property].Outcome; outcome == engine.Broken || outcome == engine.Reached {
+		if outcome := run.Finalized().Steps[n].Properties[property].Result; outcome == engine.Violated || outcome == engine.Reached {
 			a.Verdict = outcome
 			a.Schedule = schedule[:n]
-			a.Reason = step.Verdicts[property].Reason
+			a.Reason = step.Properties[property].Reason
 			if a.Kind == engine.KindEventually {
 				a.Finish, a.Loop = run.Finish()
 			}

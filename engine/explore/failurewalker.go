@@ -94,7 +94,7 @@ func (w *failureWalker) tryKnownFailingRuns(ctx context.Context) (found []failin
 func (w *failureWalker) prefixToFirstFailure() (run failingRun, ok bool) {
 	first := walk.Undecided
 	for _, property := range w.Watched {
-		step := w.DecidedAt[property]
+		step := w.InevitableAt[property]
 		if step == walk.Undecided || first != walk.Undecided && step >= first {
 			continue
 		}

@@ -62,7 +62,7 @@ func (l *level) expandParts(ctx context.Context) {
 		if !more {
 			return
 		}
-		f := engine.Contain(func() {
+		f := engine.CatchPanic(func() {
 			p.worker.Expand(p.first, p.end)
 			l.commitInOrder(p)
 		})

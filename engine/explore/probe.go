@@ -71,14 +71,14 @@ func (s *simulation) checkRunsRepeatable() {
 // nondeterminismPanic returns the failure for a model that gives different results for the same
 // events.
 func nondeterminismPanic() *engine.Panic {
-	return engine.Failed("a random run ends differently when it is repeated: let guards, effects and properties read only the state, and let only effects change it")
+	return engine.PanicFrom("a random run ends differently when it is repeated: let guards, effects and properties read only the state, and let only effects change it")
 }
 
 // locatePanic repeats the random run in which the model panicked, and returns the failure with
 // the events that lead to it.
 func (s *simulation) locatePanic() *engine.Panic {
 	w := s.newWalker()
-	if engine.Contain(func() { w.RandomRun(s.options.Seed, s.total.failedRun, s.options.MaxDepth) }) == nil {
+	if engine.CatchPanic(func() { w.RandomRun(s.options.Seed, s.total.failedRun, s.options.MaxDepth) }) == nil {
 		return s.total.panicked
 	}
 	return s.locatePanicByReplay(s.total.panicked, w.Events)
@@ -88,7 +88,7 @@ func (s *simulation) locatePanic() *engine.Panic {
 // It returns a failure that names the panicking function and the events before it, or f if nothing
 // panics this time.
 func (s *simulation) locatePanicByReplay(f *engine.Panic, events []int) *engine.Panic {
-	located := engine.Contain(func() {
+	located := engine.CatchPanic(func() {
 		trace := engine.Replay(s.machine, s.toSchedule(events))
 		s.auditState(trace.Steps[trace.Len()].State, events)
 	})

@@ -76,7 +76,7 @@ func TestIdleCoreChangesNoResult(t *testing.T) {
 	m := setup.Machine()
 	q := explore.FailureQuery{From: m.Start(), MaxStates: 8_000}
 	for i, v := range m.Check(q.From) {
-		if v.Kind != engine.KindReachable && v.Outcome != engine.Broken {
+		if v.Kind != engine.KindReachable && v.Result != engine.Violated {
 			q.Properties = append(q.Properties, i)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 // depth 5; cancelled, not complete", or the error if the model panicked.
 func (r Result) Summary() string {
 	transitions := sentences.Count(r.Transitions, "transition", "transitions")
-	found := fmt.Sprintf("%s, %s, depth %d", States(r.States), transitions, r.Depth)
+	found := fmt.Sprintf("%s, %s, depth %d", FormatStates(r.States), transitions, r.Depth)
 	switch {
 	case r.Panic != nil:
 		return r.Panic.Error()
@@ -20,7 +20,7 @@ func (r Result) Summary() string {
 	case r.Complete && r.Ends == 1:
 		return found + "; complete, 1 final state"
 	case r.Complete:
-		return found + "; complete, " + Number(r.Ends) + " final states"
+		return found + "; complete, " + FormatNumber(r.Ends) + " final states"
 	case r.Ended == Cancelled:
 		return found + "; cancelled, not complete"
 	}
@@ -29,7 +29,7 @@ func (r Result) Summary() string {
 
 // Sentence returns the text shown beside the verdict of a, one of r's answers, such as "always true
 // (all 12 states were checked)", or "after 3 steps: " and the reason for the violation.
-func (r Result) Sentence(a Answer) string {
+func (r Result) Sentence(a PropertyResult) string {
 	if r.Simulation != nil {
 		return r.simulationSentence(a)
 	}
@@ -46,7 +46,7 @@ func (r Result) Sentence(a Answer) string {
 		return "can never happen" + r.checkedStatesText()
 	case engine.Reached:
 		return describeStepCount(len(a.Schedule))
-	case engine.Broken:
+	case engine.Violated:
 		return a.describeViolationPoint(r.Step) + ": " + a.Reason
 	}
 	return r.describeUnknown(a.Kind)
@@ -57,11 +57,11 @@ func (r Result) checkedStatesText() string {
 	if r.States == 1 {
 		return " (the only state was checked)"
 	}
-	return " (all " + States(r.States) + " were checked)"
+	return " (all " + FormatStates(r.States) + " were checked)"
 }
 
 // textIfRecurring returns text if the property must be met again and again, and "" otherwise.
-func (a Answer) textIfRecurring(text string) string {
+func (a PropertyResult) textIfRecurring(text string) string {
 	if a.Again {
 		return text
 	}
@@ -72,7 +72,7 @@ func (a Answer) textIfRecurring(text string) string {
 // such as "after 3 steps" or "nothing more can happen after 3 steps". The parameter from is the
 // step at which the search began. It is added only to the step numbers of a loop: "steps 4 to 6 can
 // repeat …".
-func (a Answer) describeViolationPoint(from int) string {
+func (a PropertyResult) describeViolationPoint(from int) string {
 	n := len(a.Schedule)
 	switch a.Finish {
 	case engine.Loop:
@@ -116,7 +116,7 @@ func (r Result) depthCoveredText(kind engine.Kind) string {
 // limitText returns a phrase for the limit that ended the search and how far it got, such as
 // "within 5 steps" or "in time: 1,024 states found".
 func (r Result) limitText() string {
-	states := States(r.States)
+	states := FormatStates(r.States)
 	switch {
 	case r.Limit == DepthLimit:
 		return "within " + Steps(r.Within)
@@ -132,8 +132,8 @@ func (r Result) limitText() string {
 	return "in " + states + ", which covers every run of " + Steps(r.Within)
 }
 
-// States returns a count such as "1 state" or "1,024 states".
-func States(n int) string { return sentences.Count(n, "state", "states") }
+// FormatStates returns a count such as "1 state" or "1,024 states".
+func FormatStates(n int) string { return sentences.Count(n, "state", "states") }
 
 // Steps returns a count such as "1 step" or "12 steps".
 func Steps(n int) string { return sentences.Count(n, "step", "steps") }
@@ -146,5 +146,5 @@ func describeStepCount(n int) string {
 	return "after " + Steps(n)
 }
 
-// Number formats n with commas between thousands.
-func Number(n int) string { return sentences.Number(n) }
+// FormatNumber formats n with commas between thousands.
+func FormatNumber(n int) string { return sentences.Number(n) }

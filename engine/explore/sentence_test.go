@@ -14,60 +14,60 @@ func TestSentences(t *testing.T) {
 	schedule := make(engine.Schedule, 3)
 	for _, c := range []struct {
 		result explore.Result
-		answer explore.Answer
+		answer explore.PropertyResult
 		want   string
 	}{
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindAlways, Verdict: engine.Holds},
+			answer: explore.PropertyResult{Kind: engine.KindAlways, Verdict: engine.Holds},
 			want:   "always true (all 7,396 states were checked)",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindReachable, Verdict: engine.NotReached},
+			answer: explore.PropertyResult{Kind: engine.KindReachable, Verdict: engine.NotReached},
 			want:   "can never happen (all 7,396 states were checked)",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Holds},
+			answer: explore.PropertyResult{Kind: engine.KindEventually, Verdict: engine.Holds},
 			want:   "always happens in the end (all 7,396 states were checked)",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindEventually, Again: true, Verdict: engine.Holds},
+			answer: explore.PropertyResult{Kind: engine.KindEventually, Again: true, Verdict: engine.Holds},
 			want:   "always happens in the end, again and again (all 7,396 states were checked)",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindAlways, Verdict: engine.Broken, Reason: "why", Schedule: engine.Schedule{}},
+			answer: explore.PropertyResult{Kind: engine.KindAlways, Verdict: engine.Violated, Reason: "why", Schedule: engine.Schedule{}},
 			want:   "at the start: why",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindReachable, Verdict: engine.Reached, Schedule: schedule[:1]},
+			answer: explore.PropertyResult{Kind: engine.KindReachable, Verdict: engine.Reached, Schedule: schedule[:1]},
 			want:   "after 1 step",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: schedule, Finish: engine.DeadEnd},
+			answer: explore.PropertyResult{Kind: engine.KindEventually, Verdict: engine.Violated, Reason: "why", Schedule: schedule, Finish: engine.DeadEnd},
 			want:   "nothing more can happen after 3 steps: why",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: schedule, Finish: engine.Standstill},
+			answer: explore.PropertyResult{Kind: engine.KindEventually, Verdict: engine.Violated, Reason: "why", Schedule: schedule, Finish: engine.Standstill},
 			want:   "nothing more has to happen after 3 steps: why",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: schedule, Finish: engine.Loop, Loop: 1},
+			answer: explore.PropertyResult{Kind: engine.KindEventually, Verdict: engine.Violated, Reason: "why", Schedule: schedule, Finish: engine.Loop, Loop: 1},
 			want:   "steps 2 to 3 can repeat forever, and it never happens: why",
 		},
 		{
 			result: explore.Result{Step: 10},
-			answer: explore.Answer{
+			answer: explore.PropertyResult{
 				Kind:     engine.KindEventually,
 				Again:    true,
-				Verdict:  engine.Broken,
+				Verdict:  engine.Violated,
 				Reason:   "why",
 				Schedule: schedule,
 				Finish:   engine.Loop,
@@ -77,22 +77,22 @@ func TestSentences(t *testing.T) {
 		},
 		{
 			result: cut,
-			answer: explore.Answer{Kind: engine.KindAlways, Verdict: engine.Unknown},
+			answer: explore.PropertyResult{Kind: engine.KindAlways, Verdict: engine.Unknown},
 			want:   "not found when the search was cancelled: 1 state found; not complete",
 		},
 		{
 			result: late,
-			answer: explore.Answer{Kind: engine.KindAlways, Verdict: engine.Unknown},
+			answer: explore.PropertyResult{Kind: engine.KindAlways, Verdict: engine.Unknown},
 			want:   "not found in time: 900 states found, which covers every run of 28 steps; not complete",
 		},
 		{
 			result: late,
-			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Unknown},
+			answer: explore.PropertyResult{Kind: engine.KindEventually, Verdict: engine.Unknown},
 			want:   "not found in time: 900 states found; not complete",
 		},
 		{
 			result: cut,
-			answer: explore.Answer{Kind: engine.KindReachable, Verdict: engine.Unknown},
+			answer: explore.PropertyResult{Kind: engine.KindReachable, Verdict: engine.Unknown},
 			want:   "not reached when the search was cancelled: 1 state found; not complete",
 		},
 	} {

@@ -24,7 +24,7 @@ func (s Simulation) Share(runs int) string {
 	case runs == s.Runs && runs > 1:
 		return "all"
 	case percent < 1 || percent > 99 || s.Runs < 100:
-		return Number(runs)
+		return FormatNumber(runs)
 	}
 	return fmt.Sprintf("%.0f%%", percent)
 }
@@ -43,15 +43,15 @@ func (r Result) simulationSummary() string {
 
 // simulationSentence is [Result.Sentence] for a simulation. It says in how many runs the property
 // was violated or met, and describes one of them.
-func (r Result) simulationSentence(a Answer) string {
+func (r Result) simulationSentence(a PropertyResult) string {
 	s := r.Simulation
 	share := "in " + s.Share(a.Runs) + " of the runs"
 	switch {
 	case a.Verdict == engine.Reached:
 		return share + ", for example " + describeStepCount(len(a.Schedule))
-	case a.Verdict == engine.Broken && a.Finish != engine.NoFinish:
+	case a.Verdict == engine.Violated && a.Finish != engine.NoFinish:
 		return share + "; for example, " + a.describeViolationPoint(r.Step) + ": " + a.Reason
-	case a.Verdict == engine.Broken:
+	case a.Verdict == engine.Violated:
 		return share + ", for example " + a.describeViolationPoint(r.Step) + ": " + a.Reason
 	case r.Panic != nil:
 		return "not decided before the model failed"
@@ -64,10 +64,10 @@ func (r Result) simulationSentence(a Answer) string {
 	}
 	sentence := "not violated in " + RandomRuns(s.Runs-s.Unsettled-s.AtBound)
 	if s.Unsettled > 0 {
-		sentence += fmt.Sprintf("; %s more did not come to an end", Number(s.Unsettled))
+		sentence += fmt.Sprintf("; %s more did not come to an end", FormatNumber(s.Unsettled))
 	}
 	if s.AtBound > 0 {
-		sentence += fmt.Sprintf("; %s more reached a bound of the model", Number(s.AtBound))
+		sentence += fmt.Sprintf("; %s more reached a bound of the model", FormatNumber(s.AtBound))
 	}
 	return sentence
 }

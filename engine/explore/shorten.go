@@ -61,10 +61,10 @@ func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, pr
 		return Shortened{}, r.Panic
 	}
 	a := r.Answers[tester.property]
-	if a.Found() && len(a.Schedule) < len(events) {
+	if a.HasSchedule() && len(a.Schedule) < len(events) {
 		short.Shortest = a.Schedule
 	}
-	short.Least = !a.Found() && (r.Complete || r.Limit == DepthLimit)
+	short.Least = !a.HasSchedule() && (r.Complete || r.Limit == DepthLimit)
 	return short, nil
 }
 
@@ -117,17 +117,17 @@ func (t scheduleTester) replayForLiveness(events []int) (happened []int, ok bool
 	for i, e := range events {
 		schedule[i] = t.machine.Events()[e].Event
 	}
-	trace := engine.Replay(t.machine, schedule).Ended()
+	trace := engine.Replay(t.machine, schedule).Finalized()
 	happened = []int{}
 	for _, s := range trace.Steps[1:] {
 		if s.Happened() {
 			happened = append(happened, s.Event)
 		}
 	}
-	return happened, trace.Steps[trace.Len()].Verdicts[t.property].Outcome == engine.Broken
+	return happened, trace.Steps[trace.Len()].Properties[t.property].Result == engine.Violated
 }
 
 func (t scheduleTester) isDecidedIn(s engine.State) bool {
-	o := t.machine.Check(s)[t.property].Outcome
-	return o == engine.Broken || o == engine.Reached
+	o := t.machine.Check(s)[t.property].Result
+	return o == engine.Violated || o == engine.Reached
 }

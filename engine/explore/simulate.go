@@ -47,7 +47,7 @@ type SimulationOptions struct {
 func UsedUp(setup engine.Setup) (usedUp func(engine.State) string) {
 	if declare := setup.Scenario().Ending; declare != nil {
 		// If this panics, no run is excused. The lint of the scenario reports the panic.
-		_ = engine.Contain(func() { usedUp = declare(setup).UsedUp })
+		_ = engine.CatchPanic(func() { usedUp = declare(setup).UsedUp })
 	}
 	return usedUp
 }
@@ -83,7 +83,7 @@ func Simulate(ctx context.Context, m engine.Machine, o SimulationOptions) (r Res
 		o.Threads = runtime.GOMAXPROCS(0)
 	}
 	s := &simulation{machine: m, options: o, began: time.Now()}
-	if f := engine.Contain(func() { r = s.run(ctx) }); f != nil {
+	if f := engine.CatchPanic(func() { r = s.run(ctx) }); f != nil {
 		r = s.baseResult(Failed, NoLimit)
 		r.Panic = f
 	}
@@ -116,7 +116,7 @@ func (s *simulation) run(ctx context.Context) Result {
 	if s.options.From != nil {
 		s.machine = machineWithStart{s.machine, s.options.From}
 	}
-	s.properties = engine.Replay(s.machine, nil).Steps[0].Verdicts
+	s.properties = engine.Replay(s.machine, nil).Steps[0].Properties
 	s.total = newTally(len(s.properties))
 	s.reported = s.began
 	s.auditFirstStates()
@@ -158,7 +158,7 @@ func (s *simulation) runBatches(ctx context.Context) {
 		}
 		batch.clear()
 		n := first
-		batch.panicked = engine.Contain(func() {
+		batch.panicked = engine.CatchPanic(func() {
 			if w == nil {
 				w = s.newWalker()
 			}

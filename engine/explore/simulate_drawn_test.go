@@ -31,11 +31,11 @@ func TestSimulateDrawnModels(t *testing.T) {
 			if want := searched.Answers[i].Verdict; isKnown && a.Verdict != want {
 				t.Fatalf("%s: random runs answer %q, want %q as the search does", a.Name, a.Verdict, want)
 			}
-			if a.Found() != isKnown {
-				t.Fatalf("%s: Found() = %v with the verdict %q, want %v", a.Name, a.Found(), a.Verdict, isKnown)
+			if a.HasSchedule() != isKnown {
+				t.Fatalf("%s: Found() = %v with the verdict %q, want %v", a.Name, a.HasSchedule(), a.Verdict, isKnown)
 			}
-			if want := a.Runs > 0; a.Found() != want {
-				t.Fatalf("%s: Found() = %v with Runs = %d, want %v", a.Name, a.Found(), a.Runs, want)
+			if want := a.Runs > 0; a.HasSchedule() != want {
+				t.Fatalf("%s: Found() = %v with Runs = %d, want %v", a.Name, a.HasSchedule(), a.Runs, want)
 			}
 			if fault := witness(m, m.Start(), i, a); fault != "" {
 				t.Fatalf("%s: the schedule %v does not prove the verdict %q: %s", a.Name, a.Schedule, a.Verdict, fault)

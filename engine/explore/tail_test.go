@@ -39,7 +39,7 @@ func drawWalk(t *rapid.T) (m engine.Machine, events engine.Schedule, decided []b
 	m = drawn(t)
 	w := walk.New(m, m.Check(m.Start()))
 	w.RandomRun(rapid.Uint64().Draw(t, "seed"), 0, 10)
-	for _, step := range w.DecidedAt {
+	for _, step := range w.InevitableAt {
 		decided = append(decided, step != walk.Undecided)
 	}
 	for _, event := range w.Events[:w.TailStart] {
@@ -65,7 +65,7 @@ func TestTailMissesNothing(t *testing.T) {
 			if property.Again {
 				steps = steps[repeats:]
 			}
-			never := !slices.ContainsFunc(steps, func(s engine.Step) bool { return s.Verdicts[i].Reason == "" })
+			never := !slices.ContainsFunc(steps, func(s engine.Step) bool { return s.Properties[i].Reason == "" })
 			if property.Kind == engine.KindEventually && violated[i] != never {
 				t.Fatalf("after %v, %s is violated: %v, want %v", events, property.Property, violated[i], never)
 			}

@@ -52,7 +52,7 @@ func (t *tally) addRun(run int, w *walk.Walker) {
 	if w.IsExcused {
 		t.atBound++
 	}
-	for i, step := range w.DecidedAt {
+	for i, step := range w.InevitableAt {
 		if step != walk.Undecided {
 			t.properties[i].runs++
 			t.properties[i].keepIfShort(example{step, run})

@@ -47,9 +47,9 @@ func describeStepEffect(t engine.Trace, n int) string {
 	for _, c := range t.Changes(n) {
 		fmt.Fprintf(&b, "\n%s=%s", c.Key, c.After)
 	}
-	for i, v := range t.Steps[n].Verdicts {
-		if v.Outcome != t.Steps[n-1].Verdicts[i].Outcome {
-			fmt.Fprintf(&b, "\n%s: %v", v.Property, v.Outcome)
+	for i, v := range t.Steps[n].Properties {
+		if v.Result != t.Steps[n-1].Properties[i].Result {
+			fmt.Fprintf(&b, "\n%s: %v", v.Property, v.Result)
 		}
 	}
 	return b.String()

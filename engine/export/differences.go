@@ -58,7 +58,7 @@ func (r *replayedRun) innerNodes() []scene.Node {
 		return nil
 	}
 	var drawing scene.Scene
-	_ = engine.Contain(func() { drawing, _ = r.Trace.Scene(r.at.Step) }) // the page that draws this step reports it
+	_ = engine.CatchPanic(func() { drawing, _ = r.Trace.Scene(r.at.Step) }) // the page that draws this step reports it
 	isApart := func(n scene.Node) bool { return n.Size == scene.Outside || n.Size == scene.Wide }
 	return slices.DeleteFunc(slices.Clone(drawing.Nodes), isApart)
 }
@@ -130,7 +130,7 @@ func tabulate(panels []engine.Panel, rows []engine.Row) (table [][]string, label
 		}
 		cells := []string{row.Key}
 		for _, c := range row.Cells {
-			cells = append(cells, c.Said())
+			cells = append(cells, c.DisplayText())
 		}
 		table = append(table, cells)
 		if label := labelAmong(row, rows); label != "" && !strings.EqualFold(label, row.Key) {

@@ -59,7 +59,7 @@ func eachReport(t *testing.T, test func(*testing.T, address.Address, engine.Trac
 	for _, s := range shared() {
 		t.Run(s.ID, func(t *testing.T) {
 			a := at(t, s.ID, "p=report")
-			test(t, a, engine.Replay(a.Setup.Machine(), a.Schedule).Ended())
+			test(t, a, engine.Replay(a.Setup.Machine(), a.Schedule).Finalized())
 		})
 	}
 }
@@ -231,7 +231,7 @@ func testOfflineIsSmall(t *testing.T, cases []*engine.Scenario) {
 			now, _, _ = m.Step(now, next)
 			a.Schedule = append(a.Schedule, m.Events()[next].Event)
 		}
-		a = a.At(200)
+		a = a.AtStep(200)
 		page := file(t, "html", a).Content
 		if len(page) > 750_000 {
 			t.Errorf("%s: the page of two runs of 200 steps has %d bytes, want at most 750,000", s.ID, len(page))

@@ -65,7 +65,7 @@ type frameDrawer struct {
 }
 
 func newFrameDrawer(told commentary.Commentary, t engine.Trace) frameDrawer {
-	return frameDrawer{told, t, diagram.NewSequence(told.Result.At.Scenario, t, renderString), diagram.NewAnnotator(told.Result)}
+	return frameDrawer{told, t, diagram.NewSequence(told.Result.Address.Scenario, t, renderString), diagram.NewAnnotator(told.Result)}
 }
 
 // commentaryAt returns the run's commentary at a step.
@@ -76,10 +76,10 @@ func (fr frameDrawer) commentaryAt(step int) commentary.Commentary {
 
 // drawFrame returns the frame of a step. It outlines the places that a note points at.
 func (fr frameDrawer) drawFrame(id string, step int, pointedAt ...notes.Place) frame {
-	at := fr.told.Result.At
+	at := fr.told.Result.Address
 	drawn := fr.diagrams.At(step)
 	fr.annotator.Annotate(drawn, step)
-	o := diagram.Options{ID: id, Label: strings.TrimSuffix("the system: "+at.Setup.Words(), ": ")}
+	o := diagram.Options{ID: id, Label: strings.TrimSuffix("the system: "+at.Setup.Label(), ": ")}
 	if len(pointedAt) > 0 {
 		cells := notes.Note{Places: pointedAt}.Cells(drawn.Scene)
 		o.Focus = func(key string) bool { return slices.Contains(cells, key) }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine/export/runjson"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 const itfDescription = "https://apalache-mc.org/docs/adr/015adr-trace.html"
@@ -59,7 +59,7 @@ func (r *replayedRun) newITFStateMeta(step int) itfStateMeta {
 // writeITF writes a run in ITF. Each component of a model is a variable that maps the names of its cells to their
 // values. The setup and the events are in #meta.
 func writeITF(r *replayedRun) {
-	if recording.Of(r.at.Scenario).Variables != nil {
+	if traceinfo.Of(r.at.Scenario).Variables != nil {
 		writeOpenedFileITF(r)
 		return
 	}

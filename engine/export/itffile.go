@@ -7,16 +7,16 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 	"interleave/engine/value"
 )
 
 // writeOpenedFileITF writes the run of an opened file in ITF, with the variables that the file has.
 func writeOpenedFileITF(r *replayedRun) {
 	s := r.at.Scenario
-	recordAt := func(step int) value.Value { return recording.Of(s).Variables(r.at.Setup, r.Trace.Steps[step].State) }
+	recordAt := func(step int) value.Value { return traceinfo.Of(s).Variables(r.at.Setup, r.Trace.Steps[step].State) }
 	first := 0
-	if recording.Of(s).Origin == recording.OriginGraph && r.Trace.Len() > 0 && !slices.ContainsFunc(recordAt(0).Items, hasValue) {
+	if traceinfo.Of(s).Origin == traceinfo.OriginGraph && r.Trace.Len() > 0 && !slices.ContainsFunc(recordAt(0).Items, hasValue) {
 		first = 1 // step 1 chooses the initial state
 	}
 	original := recordAt(r.Trace.Len()).Parts()
@@ -25,7 +25,7 @@ func writeOpenedFileITF(r *replayedRun) {
 	for i, name := range original {
 		nameOf[name] = vars[i]
 	}
-	document := r.newITFDocument(vars, recording.Of(s).VariableTypes)
+	document := r.newITFDocument(vars, traceinfo.Of(s).VariableTypes)
 	document.Meta["originalVariables"] = "true"
 	if step, ok := r.findLoop(); ok {
 		document.Loop = new(step - first)
@@ -55,13 +55,13 @@ func writeOpenedFileITF(r *replayedRun) {
 func (r *replayedRun) findLoop() (step int, ok bool) {
 	s := r.at.Scenario
 	last := r.Trace.Steps[r.Trace.Len()]
-	isOtherVersion := recording.Of(s).Origin.CanBranch() && r.Status() != analysis.Violated
-	if recording.Of(s).Loop != nil && slices.Equal(r.at.Schedule, s.Run) && !isOtherVersion {
-		return *recording.Of(s).Loop, true
+	isOtherVersion := traceinfo.Of(s).Origin.CanBranch() && r.Status() != analysis.Violated
+	if traceinfo.Of(s).Loop != nil && slices.Equal(r.at.Schedule, s.Run) && !isOtherVersion {
+		return *traceinfo.Of(s).Loop, true
 	}
 	// A link may go round the loop of a trace again. In a graph, a state that comes again proves no loop.
 	step = slices.IndexFunc(r.Trace.Steps, func(s engine.Step) bool { return s.State == last.State })
-	return step, !recording.Of(s).Origin.CanBranch() && last.Happened() && step < r.Trace.Len()
+	return step, !traceinfo.Of(s).Origin.CanBranch() && last.Happened() && step < r.Trace.Len()
 }
 
 func hasValue(v value.Value) bool { return v.Kind != value.None }

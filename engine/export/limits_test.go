@@ -12,7 +12,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/export"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 	"interleave/engine/value"
 )
 
@@ -59,8 +59,8 @@ func TestNoExportExceedsItsLimit(t *testing.T) {
 // countStates makes a scenario count how often it is asked for the variables of a state.
 func countStates(s *engine.Scenario) *int {
 	count := new(int)
-	variables := recording.Of(s).Variables
-	recording.Of(s).Variables = func(u engine.Setup, state engine.State) value.Value {
+	variables := traceinfo.Of(s).Variables
+	traceinfo.Of(s).Variables = func(u engine.Setup, state engine.State) value.Value {
 		*count++
 		return variables(u, state)
 	}

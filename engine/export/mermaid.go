@@ -34,7 +34,7 @@ func formatMermaid(r *replayedRun) string {
 		}
 		at := ids[r.Trace.Event(n).Component]
 		line("  Note over %s: %d %s", at, n, escapeMermaid(r.Trace.Words(n).InDiagram()))
-		for _, p := range r.Trace.Passages(n) {
+		for _, p := range r.Trace.MessageEvents(n) {
 			if b.Len() <= maxMermaidBytes {
 				line("  %s", r.mermaidPassage(p, ids))
 			}

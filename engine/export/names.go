@@ -49,7 +49,7 @@ func involvedComponents(s *engine.Scenario, t engine.Trace) []string {
 	}
 	for n := 1; n <= t.Len(); n++ {
 		use(t.Event(n).Component)
-		for _, p := range t.Passages(n) {
+		for _, p := range t.MessageEvents(n) {
 			use(p.From, p.To)
 		}
 	}

@@ -133,12 +133,12 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 		}
 		at := stop.State
 		if i == 0 || at.Setup != before.State.Setup || !slices.Equal(at.Schedule, before.State.Schedule) {
-			source := w.source.Searches
+			backend := w.source.Searches
 			runs++
 			if runs > maxSearchedRuns {
-				source = analysis.Replaying()
+				backend = analysis.ReplayOnly()
 			}
-			result := analysis.Analyze(source, at)
+			result := analysis.Analyze(backend, at)
 			tell := commentary.NewSaved
 			if result.Extended == nil {
 				tell = commentary.NewPlain
@@ -185,8 +185,8 @@ func describeVersion(stop notes.Stop) string {
 }
 
 func setupPhrase(setup engine.Setup) string {
-	if setup.Words() == "" {
+	if setup.Label() == "" {
 		return "with the default setup"
 	}
-	return "with the setup " + setup.Words()
+	return "with the setup " + setup.Label()
 }

@@ -11,10 +11,10 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
-	"interleave/engine/recording"
 	"interleave/engine/render/commentary"
 	"interleave/engine/render/timeline"
 	"interleave/engine/sentences"
+	"interleave/engine/traceinfo"
 )
 
 // offlinePageData holds a run for one page that steps without a server. The saved step of the saved
@@ -25,7 +25,7 @@ type offlinePageData struct {
 	Versions       []version
 	At             int
 	StartName      string                // of step 0
-	Property       *recording.Definition // that an opened trace violates, or nil
+	Property       *traceinfo.Definition // that an opened trace violates, or nil
 }
 
 // version is one choice of the page's switch.
@@ -62,9 +62,9 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 	p := offlinePageData{shell: newShell(r.at.Scenario, title, "offline.js"), At: r.at.Step + r.tail}
 	p.patch = Source{At: r.at, Searches: r.searches}.judgePatch()
 	p.notices = r.notices
-	p.StartName = cmp.Or(recording.Of(r.at.Scenario).StartName, "the start")
+	p.StartName = cmp.Or(traceinfo.Of(r.at.Scenario).StartName, "the start")
 	if r.at.Scenario.FromFile() {
-		p.Property = recording.Of(r.at.Scenario).Definition
+		p.Property = traceinfo.Of(r.at.Scenario).Definition
 	}
 	if r.extended == nil || !p.tryTo(func() { p.addStories(r) }) {
 		p.addPlainRuns(r, s.steps)
@@ -85,7 +85,7 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 // tryTo calls add, which runs the model beyond the saved steps, and reports whether that worked. If the model
 // panics, tryTo adds a warning to the page.
 func (p *offlinePageData) tryTo(add func()) (ok bool) {
-	panicked := engine.Contain(add)
+	panicked := engine.CatchPanic(add)
 	if panicked != nil {
 		p.sources = append(p.sources, fact{keyWarning, "The model fails, so this page lacks a version or its story."})
 	}

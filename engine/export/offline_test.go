@@ -13,18 +13,18 @@ import (
 
 // countingSource counts the searches that it is asked for.
 type countingSource struct {
-	analysis.Source
+	analysis.Backend
 	searches *int
 }
 
 func (s countingSource) Decide(f *analysis.ExtendedRun) *analysis.ExtendedRun {
 	*s.searches++
-	return s.Source.Decide(f)
+	return s.Backend.Decide(f)
 }
 
 func (s countingSource) LookAhead(l analysis.OutlookQuery) *analysis.OutlookResult {
 	*s.searches++
-	return s.Source.LookAhead(l)
+	return s.Backend.LookAhead(l)
 }
 
 func TestSavingSearchesForEachVersionNotEachStep(t *testing.T) {
@@ -39,13 +39,13 @@ func TestSavingSearchesForEachVersionNotEachStep(t *testing.T) {
 func TestUnknownEndingIsNotSavedAsGood(t *testing.T) {
 	format, _ := export.Find("html")
 	a := at(t, "hdds-16804", "p=report")
-	for !analysis.Analyze(analysis.Replaying(), a).RunEnding().IsPending {
+	for !analysis.Analyze(analysis.ReplayOnly(), a).RunEnding().IsPending {
 		if len(a.Schedule) == 0 {
 			t.Fatal("no beginning of the run needs a search")
 		}
 		a = address.Of(a.Scenario, a.Setup, a.Schedule[:len(a.Schedule)-1])
 	}
-	_, box, ok := strings.Cut(write(t, format, export.Source{At: a, Searches: analysis.Replaying()}).Content, `value="unpatched"`)
+	_, box, ok := strings.Cut(write(t, format, export.Source{At: a, Searches: analysis.ReplayOnly()}).Content, `value="unpatched"`)
 	box, _, _ = strings.Cut(box, "</button>")
 	if !ok || strings.Contains(box, string(analysis.Good)) {
 		t.Errorf("the outcome box is %q (found: %v), want a box without a tick", box, ok)
@@ -62,7 +62,7 @@ func TestOtherVersionHasItsOwnTail(t *testing.T) {
 	}
 	a := at(t, "hdds-17458", "v=om1.wait.om2.wait&p=report")
 	f := analysis.Analyze(nil, a).Extended
-	atEnd := f.StepInto(a, f.Trace.Len())
+	atEnd := f.AddressAt(a, f.Trace.Len())
 	if len(atEnd.Schedule) == len(a.Schedule) {
 		t.Fatal("the patched run has no tail")
 	}

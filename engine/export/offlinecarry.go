@@ -31,20 +31,20 @@ func (n stepNumbers) attributes() templ.Attributes {
 func joinSteps(steps []int) string { return strings.Trim(fmt.Sprint(steps), "[]") }
 
 // carryOver returns the saved run in another setup, with the events that only this setup needs.
-func carryOver(source analysis.Source, saved *analysis.Result, setup engine.Setup) (*analysis.Result, stepNumbers) {
-	plain := saved.WithoutTail().Under(setup)
-	at := saved.SwitchedWithoutRetry(saved.At.Beside(setup)).Alone(true) // side by side, the run keeps all of its events
+func carryOver(backend analysis.Backend, saved *analysis.Result, setup engine.Setup) (*analysis.Result, stepNumbers) {
+	plain := saved.WithoutTail().WithSetup(setup)
+	at := saved.SwitchedWithoutRetry(saved.Address.Beside(setup)).SingleRun(true) // side by side, the run keeps all of its events
 	if len(at.Schedule) == len(plain.Schedule) {
-		return analysis.Analyze(source, plain), stepNumbers{}
+		return analysis.Analyze(backend, plain), stepNumbers{}
 	}
-	carried := analysis.Analyze(source, at.InTail(0))
+	carried := analysis.Analyze(backend, at.InTail(0))
 	n := stepNumbers{OfPlain: carry.Steps(plain.Schedule, at.Schedule)}
 	for step := range len(at.Schedule) {
 		if !slices.Contains(n.OfPlain, step) {
 			n.Inserted = append(n.Inserted, step)
 		}
 	}
-	replayed := saved.Under(setup).Extended.Trace
+	replayed := saved.WithSetup(setup).Extended.Trace
 	for step := len(n.OfPlain); step <= replayed.Len(); step++ {
 		n.OfPlain = append(n.OfPlain, sameOccurrence(replayed, step, carried.Extended.Trace))
 	}

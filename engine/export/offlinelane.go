@@ -9,11 +9,11 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/recording"
 	"interleave/engine/render/commentary"
 	"interleave/engine/render/diagram"
 	"interleave/engine/render/timeline"
 	"interleave/engine/sentences"
+	"interleave/engine/traceinfo"
 )
 
 // lane is one run of a saved page.
@@ -54,20 +54,20 @@ func (o laneOptions) bannerName() string { return []string{"verdict", "second-ve
 // compared runs has no digest, which would take a replay for each step. Nor has that of an excerpt, which would take the
 // whole state.
 func (o laneOptions) stepLinks(result *analysis.Result) func(n int, view engine.View) address.Address {
-	own := len(result.At.Schedule)
-	at := cmp.Or(o.pair, &result.At).WithCachedCodes()
+	own := len(result.Address.Schedule)
+	at := cmp.Or(o.pair, &result.Address).WithCachedCodes()
 	return func(n int, view engine.View) address.Address {
 		switch {
 		case o.pair != nil && n > own:
 			return at.InTail(n - own)
 		case o.pair != nil:
-			return at.InTail(0).At(n)
-		case recording.Of(at.Scenario).Excerpts != nil:
-			return at.At(n)
+			return at.InTail(0).AtStep(n)
+		case traceinfo.Of(at.Scenario).Excerpts != nil:
+			return at.AtStep(n)
 		case n > own:
-			return result.Extended.StepInto(at, n).Stamped(view.Digest())
+			return result.Extended.AddressAt(at, n).Stamped(view.Digest())
 		}
-		return at.InTail(0).At(n).Stamped(view.Digest())
+		return at.InTail(0).AtStep(n).Stamped(view.Digest())
 	}
 }
 
@@ -77,8 +77,8 @@ func newStoryLane(t *textTable, result *analysis.Result, o laneOptions) lane {
 	story := ""
 	f := result.Extended
 	l := lane{
-		Setup:    f.Setup.Words(),
-		Last:     max(f.Own, min(f.Trace.Len(), address.MaxEvents)),
+		Setup:    f.Setup.Label(),
+		Last:     max(f.StepsBeforeTail, min(f.Trace.Len(), address.MaxEvents)),
 		Outcome:  told.Outcome(),
 		Timeline: told.FoldTimeline(told.Timeline),
 		setup:    f.Setup,
@@ -89,7 +89,7 @@ func newStoryLane(t *textTable, result *analysis.Result, o laneOptions) lane {
 		told.Step = n
 		drawn := frames.drawFrame(o.diagramID(), n)
 		drawn.evidence = findingsLink()
-		if 0 <= f.Marks.Failure && f.Marks.Failure <= n && o.pair == nil {
+		if 0 <= f.Landmarks.Failure && f.Landmarks.Failure <= n && o.pair == nil {
 			drawn.banner.Links = whyLink()
 		}
 		if _, _, ok := told.PatchedSteps(); ok && o.patched != nil {
@@ -121,9 +121,9 @@ func newStoryLane(t *textTable, result *analysis.Result, o laneOptions) lane {
 func newPlainLane(t *textTable, result *analysis.Result, o laneOptions) lane {
 	r := result.Run()
 	told := commentary.NewPlain(result)
-	l := lane{Setup: r.Setup.Words(), Last: r.Trace.Len(), Timeline: told.Timeline}
+	l := lane{Setup: r.Setup.Label(), Last: r.Trace.Len(), Timeline: told.Timeline}
 	l.encodeSteps(newPlainEncoder(t, told, o), o)
-	if result.At.Scenario.FromFile() {
+	if result.Address.Scenario.FromFile() {
 		l.Legend = diagram.TreeLegend(false)
 	}
 	return l
@@ -132,7 +132,7 @@ func newPlainLane(t *textTable, result *analysis.Result, o laneOptions) lane {
 func newPlainEncoder(t *textTable, told commentary.Commentary, o laneOptions) *stepEncoder {
 	r := told.Result.Run()
 	trace := r.Trace
-	if excerpts := recording.Of(told.Result.At.Scenario).Excerpts; excerpts != nil {
+	if excerpts := traceinfo.Of(told.Result.Address.Scenario).Excerpts; excerpts != nil {
 		trace.Machine = excerpts(r.Setup)
 	}
 	frames := newFrameDrawer(told, trace)
@@ -189,7 +189,7 @@ func violationLines(r *analysis.Run, n int) []string {
 // messageAndLogLines returns a line for each message and each log line of step n.
 func messageAndLogLines(s *engine.Scenario, t engine.Trace, n int) []string {
 	var all []string
-	for _, p := range t.Passages(n) {
+	for _, p := range t.MessageEvents(n) {
 		all = append(all, sentences.Escape(s.PassageLine(p)))
 	}
 	for _, l := range t.Steps[n].Effects.Log {

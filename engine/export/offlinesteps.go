@@ -6,7 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // A stepEncoder encodes each step of a lane as edits of the step that it has encoded before. It must begin with step 0.
@@ -25,7 +25,7 @@ type stepEncoder struct {
 
 func newStepEncoder(t *textTable, result *analysis.Result, trace engine.Trace, o laneOptions, draw func(int) laneStep) *stepEncoder {
 	return &stepEncoder{
-		scenario:       result.At.Scenario,
+		scenario:       result.Address.Scenario,
 		trace:          trace,
 		draw:           draw,
 		link:           o.stepLinks(result),
@@ -61,7 +61,7 @@ func (e *stepEncoder) encode(n int) (encodedStep, laneStep) {
 
 // view returns the view of step n. In a log that is drawn in excerpts, it may lack the cells that have not changed.
 func (e *stepEncoder) view(n int) engine.View {
-	if n > 0 && recording.Of(e.scenario).Excerpts != nil {
+	if n > 0 && traceinfo.Of(e.scenario).Excerpts != nil {
 		return e.trace.ChangedView(n)
 	}
 	return e.trace.View(n)

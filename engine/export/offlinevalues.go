@@ -57,9 +57,9 @@ func (e *cellEncoder) update(v engine.View) (changes []int) {
 
 // violatedAt returns the cells to which a required property refers that is violated at step n.
 func (e *cellEncoder) violatedAt(t engine.Trace, n int) (cells []int) {
-	for _, p := range t.Broken(n) {
+	for _, p := range t.Violations(n) {
 		for _, key := range p.Cells {
-			if i, isKnown := e.numbers[key]; isKnown && p.Defect() && !slices.Contains(cells, i) {
+			if i, isKnown := e.numbers[key]; isKnown && p.IsRequiredViolation() && !slices.Contains(cells, i) {
 				cells = append(cells, i)
 			}
 		}
@@ -68,7 +68,7 @@ func (e *cellEncoder) violatedAt(t engine.Trace, n int) (cells []int) {
 }
 
 func cellText(c engine.Cell) shownText {
-	return shownText{sentences.Escape(c.Said()), c.Value != c.Said() || engine.Bare(c.Value)}
+	return shownText{sentences.Escape(c.DisplayText()), c.Value != c.DisplayText() || engine.Bare(c.Value)}
 }
 
 // valueTables returns a table for each kind of component in a view. violated has numbers of cells.

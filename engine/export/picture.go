@@ -23,7 +23,7 @@ func formatSVG(r *replayedRun) string {
 
 // titleWithSetup appends the setup to a title. An opened file may have none to name.
 func (r *replayedRun) titleWithSetup(title string) string {
-	if words := r.at.Setup.Words(); words != "" {
+	if words := r.at.Setup.Label(); words != "" {
 		return title + ", " + words
 	}
 	return title

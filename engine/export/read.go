@@ -27,7 +27,7 @@ func (f Found) Start() address.Address {
 	if f.Otherwise.Step > 0 {
 		return f.At
 	}
-	return f.At.At(0)
+	return f.At.AtStep(0)
 }
 
 // Read finds the run in a text. That may be an export as text, Markdown, Jira markup, HTML, JSON or ITF,
@@ -192,20 +192,20 @@ func (r importedRun) rewindToFirstMismatch(f *Found) {
 		what := ""
 		// The link of a comparison has a digest of both runs. Other digests are of the first run.
 		matches := func(a address.Address) bool {
-			return a.At(n).Made(f.Otherwise.Revision, r.digests[n]).Meant(trace.View(n))
+			return a.AtStep(n).Made(f.Otherwise.Revision, r.digests[n]).Meant(trace.View(n))
 		}
 		switch {
 		case n > 0 && r.events[n-1].hasOutcome && r.events[n-1].missed && trace.Steps[n].Happened():
 			what = "happens"
 		case n > 0 && r.events[n-1].hasOutcome && !r.events[n-1].missed && !trace.Steps[n].Happened():
 			what = "missed"
-		case !matches(f.At.Alone(false)) && !matches(f.At):
+		case !matches(f.At.SingleRun(false)) && !matches(f.At):
 			what = map[bool]string{true: "start", false: "state"}[n == 0]
 		}
 		if what != "" {
 			f.Otherwise.Step = max(n, 1)
 			f.Otherwise.What = what
-			f.At = f.At.At(max(n-1, 0))
+			f.At = f.At.AtStep(max(n-1, 0))
 			return
 		}
 	}

@@ -87,7 +87,7 @@ func TestTooLong(t *testing.T) {
 			continue
 		}
 		steps, _ := strconv.Atoi(found[2])
-		short := file(t, format, long.At(steps).Dropped()).Content
+		short := file(t, format, long.AtStep(steps).Truncated()).Content
 		if n := utf8.RuneCountInString(short); n > most {
 			t.Errorf("%s of the %d steps that should fit has %d characters, want at most %d", format, steps, n, most)
 		}

@@ -77,7 +77,7 @@ func readSavedPage(all []*engine.Scenario, page string) (Found, error) {
 
 // readLink returns the run of a link, up to the first event that this model does not know.
 func readLink(a address.Address) Found {
-	f := Found{Whole: true, At: a.At(len(a.Schedule)), Otherwise: address.Otherwise{Revision: a.Revision}}
+	f := Found{Whole: true, At: a.AtStep(len(a.Schedule)), Otherwise: address.Otherwise{Revision: a.Revision}}
 	c := importedRun{digests: map[int]string{a.Step: a.Digest}, events: make([]importedEvent, len(a.Schedule))}
 	if a.Unknown != nil {
 		f.Otherwise.Step = len(a.Schedule) + 1

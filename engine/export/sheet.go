@@ -70,7 +70,7 @@ func (r *replayedRun) buildSheet() sheet {
 	s := sheet{title: r.title(), facts: []fact{
 		{keyScenario, r.at.Scenario.ID},
 		{keyRevision, fmt.Sprint(r.at.Scenario.Revision)},
-		{keySetup, r.at.Setup.Words()},
+		{keySetup, r.at.Setup.Label()},
 		{keyStatus, r.Summary()},
 	}}
 	if v := r.verdict(); v != nil {
@@ -86,7 +86,7 @@ func (r *replayedRun) buildSheet() sheet {
 	}
 	if r.Second != nil {
 		s.facts = append(s.facts,
-			fact{keySecond, r.at.Second.Words()},
+			fact{keySecond, r.at.Second.Label()},
 			fact{keyStatus + " " + keySecond, r.Second.Summary()},
 			fact{"first difference", r.describeFirstDifference()},
 		)

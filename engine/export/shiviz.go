@@ -9,8 +9,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/recording"
 	"interleave/engine/sentences"
+	"interleave/engine/traceinfo"
 )
 
 // The first two lines of a log that ShiViz opens are the expressions by which it reads the
@@ -28,11 +28,11 @@ func writeShiViz(r *replayedRun) {
 	if r.Second == nil {
 		r.out.print("\n")
 	} else {
-		r.out.print(shivizBreak + "\n=== " + r.at.Setup.Words() + " ===\n")
+		r.out.print(shivizBreak + "\n=== " + r.at.Setup.Label() + " ===\n")
 	}
 	writeExecution(r.out, r.Run, append(r.statusLines(), r.orderWarningLines()...))
 	if r.Second != nil {
-		r.out.print("=== " + r.at.Second.Words() + " ===\n")
+		r.out.print("=== " + r.at.Second.Label() + " ===\n")
 		writeExecution(r.out, r.Second, []string{statusLine(r.Second)})
 	}
 }
@@ -91,7 +91,7 @@ func linkEvents(out *output, r *analysis.Run) *eventGraph {
 	l := eventLinker{newEventGraph(), s, t, newHostNames(s, t)}
 	needs := make([][]int, t.Len()+1)
 	sent := sendingEvents{}
-	if recording.Of(s).Origin != recording.OriginLog && !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return len(s.Effects.Transits) > 0 }) {
+	if traceinfo.Of(s).Origin != traceinfo.OriginLog && !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return len(s.Effects.Transits) > 0 }) {
 		// Only without a network: with one, a step that loses a message would seem to depend on its sender.
 		needs = findDependencies(out, t)
 	}
@@ -101,9 +101,9 @@ func linkEvents(out *output, r *analysis.Run) *eventGraph {
 		at := l.hosts.of(t.Event(n).Component)
 		needed := needs[n]
 		var ownClock bool
-		if recording.Of(s).Causes != nil && t.Steps[n].Happened() {
+		if traceinfo.Of(s).Causes != nil && t.Steps[n].Happened() {
 			var causes []int
-			causes, ownClock = recording.Of(s).Causes(len(happened))
+			causes, ownClock = traceinfo.Of(s).Causes(len(happened))
 			for _, cause := range causes {
 				needed = append(needed, happened[cause])
 			}
@@ -169,7 +169,7 @@ type sending struct {
 // arrive before it sends any. Every other send or receive gets an event of its own.
 func (l *eventLinker) addStep(n int, sent sendingEvents) {
 	at := l.hosts.of(l.trace.Event(n).Component)
-	passages := l.trace.Passages(n)
+	passages := l.trace.MessageEvents(n)
 	clauses := l.followTransits(n, at, passages, sent)
 	told := false
 	tell := func() {

@@ -8,8 +8,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/answer"
 	"interleave/engine/explore/results"
+	"interleave/engine/patchspec"
 	"interleave/engine/recorded"
 	"interleave/engine/teach/notes"
 	"interleave/engine/verdict/patch"
@@ -38,7 +38,7 @@ func checkStandsAlone(t *testing.T, s *engine.Scenario, format, content string) 
 	t.Helper()
 	words := wordsInSight(format, content)
 	result := patch.Of(s).Judge(results.FindInTable)
-	want := []string{"a model of", answer.Words(s.Answer, answer.Caveat), result.Summary().String()}
+	want := []string{"a model of", patchspec.Words(s.AnswerText, patchspec.Caveat), result.Summary().String()}
 	for _, f := range result.Findings {
 		want = append(want, f.Text())
 	}

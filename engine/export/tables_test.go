@@ -23,7 +23,7 @@ func eachTable(t *testing.T, test func(*testing.T, address.Address, engine.Trace
 	eachReport(t, test)
 	t.Run("signs", func(t *testing.T) {
 		a := signed(t)
-		test(t, a, engine.Replay(a.Setup.Machine(), a.Schedule).Ended())
+		test(t, a, engine.Replay(a.Setup.Machine(), a.Schedule).Finalized())
 	})
 }
 
@@ -33,16 +33,16 @@ func rows(trace engine.Trace) [][]string {
 	rows := [][]string{{"step", "event", "what happens"}}
 	for n := 1; n <= trace.Len(); n++ {
 		rows = append(rows, []string{fmt.Sprint(n), trace.Event(n).Code, trace.Words(n).Sentence})
-		for i, v := range trace.Steps[n].Verdicts {
-			if v.Outcome == trace.Steps[n-1].Verdicts[i].Outcome {
+		for i, v := range trace.Steps[n].Properties {
+			if v.Result == trace.Steps[n-1].Properties[i].Result {
 				continue
 			}
 			switch {
-			case v.Outcome == engine.Broken && v.Optional:
+			case v.Result == engine.Violated && v.Optional:
 				rows = append(rows, []string{"", "", "○ " + v.Property + ", which this setup does not require: " + v.Reason})
-			case v.Outcome == engine.Broken:
+			case v.Result == engine.Violated:
 				rows = append(rows, []string{"", "", "✕ " + v.Property + ": " + v.Reason})
-			case v.Outcome == engine.Reached:
+			case v.Result == engine.Reached:
 				rows = append(rows, []string{"", "", "✓ " + v.Property + " reached"})
 			default:
 				rows = append(rows, []string{"", "", "✓ " + v.Property + " holds again"})

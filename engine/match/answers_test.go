@@ -40,7 +40,7 @@ func TestAnswersOfRuns(t *testing.T) {
 				isMissed := d.Answer == symptom.NoSign && violated
 				if isFalseAlarm || isMissed {
 					t.Errorf("%s %s %s, DEBUG %v: the diagnosis %q (%s) contradicts the run, which violates %s: %v",
-						s.ID, setup.Words(), s.Codes(run), cluster.debug, d.Answer, d.Reason, c.property, violated)
+						s.ID, setup.Label(), s.Codes(run), cluster.debug, d.Answer, d.Reason, c.property, violated)
 				}
 				if violated && d.Answer != "" {
 					failing++

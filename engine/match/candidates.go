@@ -61,7 +61,7 @@ func (s *bestSchedules) judgeProperties(path []int32) []Judged {
 			verdicts := machine.Check(s.states.states[state])
 			violated[state] = make([]bool, len(verdicts))
 			for i, v := range verdicts {
-				violated[state][i] = v.Outcome == engine.Broken
+				violated[state][i] = v.Result == engine.Violated
 			}
 		}
 	}

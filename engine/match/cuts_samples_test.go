@@ -191,7 +191,7 @@ func (p bugProfile) sampleOfRun(random *rand.Rand, setup engine.Setup, schedule 
 	earlier := w.files.texts()
 	r.writeSteps(p.report)
 
-	one := sample{name: setup.Words() + " " + s.Codes(schedule), files: w.files, fails: r.fails}
+	one := sample{name: setup.Label() + " " + s.Codes(schedule), files: w.files, fails: r.fails}
 	hasLastingException := false
 	for name, text := range w.files.texts() {
 		hasLastingException = hasLastingException || showsLastingException(text[len(earlier[name]):])

@@ -36,7 +36,7 @@ type reference struct {
 
 func (r *reference) add(h history, cost int) {
 	for i, v := range r.Check(h.state) {
-		h.violated[i] = h.violated[i] || v.Outcome == engine.Broken
+		h.violated[i] = h.violated[i] || v.Result == engine.Violated
 	}
 	for len(r.levels) <= cost {
 		r.levels = append(r.levels, nil)
@@ -181,8 +181,8 @@ func every(t *testing.T, setup engine.Setup, writers [2]string, c *cluster, sche
 
 func violates(m engine.Machine, schedule engine.Schedule, property string) bool {
 	for _, step := range engine.Replay(m, schedule).Steps {
-		for _, v := range step.Verdicts {
-			if v.Property == property && v.Outcome == engine.Broken {
+		for _, v := range step.Properties {
+			if v.Property == property && v.Result == engine.Violated {
 				return true
 			}
 		}

@@ -106,8 +106,8 @@ func (f *Fit) unviolatedProperties(m engine.Machine) []engine.PropertyStatus {
 		violated[p.Name] = p.Violated != None
 	}
 	for _, step := range engine.Replay(m, f.Schedule).Steps {
-		for _, v := range step.Verdicts {
-			violated[v.Property] = violated[v.Property] || v.Outcome == engine.Broken
+		for _, v := range step.Properties {
+			violated[v.Property] = violated[v.Property] || v.Result == engine.Violated
 		}
 	}
 	all := m.Check(m.Start())

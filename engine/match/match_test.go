@@ -67,7 +67,7 @@ func fitting(t *testing.T, setup engine.Setup, c *cluster, schedule engine.Sched
 	codes := setup.Scenario().Codes(schedule)
 	if r.Fit == nil || r.Fit.Missing+len(r.Fit.SetAside) > 0 {
 		t.Fatalf("%s %s: the log of %s has fit %+v, stops %+v, limit %q; want an exact fit",
-			setup.Scenario().ID, setup.Words(), codes, r.Fit, r.Stops, r.Limit)
+			setup.Scenario().ID, setup.Label(), codes, r.Fit, r.Stops, r.Limit)
 	}
 	was := c.told(schedule, setup)
 	is := c.told(r.Fit.Schedule, r.Setup)
@@ -157,7 +157,7 @@ func TestRandom(t *testing.T) {
 				bounded++
 			case r.Fit == nil || r.Fit.Missing > c.dropped:
 				t.Errorf("%s %s: %d lines of the log of %s were dropped, and it has fit %+v, want at most that many missing",
-					id, setup.Words(), c.dropped, s.Codes(schedule), r.Fit)
+					id, setup.Label(), c.dropped, s.Codes(schedule), r.Fit)
 			}
 		}
 		t.Logf("%s: %d of %d searches were cut before the best schedule was found", id, bounded, 2**seeds)

@@ -113,7 +113,7 @@ func testRealLogs(t *testing.T, from, to int) {
 				t.Errorf("it quotes %q, want %q", quoted, c.quotes)
 			}
 			if version := f.Setup.Get(s.Switches[0].Key); version != c.versions && (version != "shipped" || c.versions != "") {
-				t.Errorf("the run has the setup %s, want the version %q", f.Setup.Words(), c.versions)
+				t.Errorf("the run has the setup %s, want the version %q", f.Setup.Label(), c.versions)
 			}
 			for _, step := range engine.Replay(f.Setup.Machine(), f.Fit.Schedule).Steps {
 				if step.Reason != "" {

@@ -68,7 +68,7 @@ func TestSource(t *testing.T) {
 		}
 		f := lines.Best(t.Context(), Setups(s), Limits{States: 60_000, Places: 250_000})
 		if f.Fit == nil {
-			t.Errorf("%s: no run fits its log, want one in %s", s.ID, setup.Words())
+			t.Errorf("%s: no run fits its log, want one in %s", s.ID, setup.Label())
 			continue
 		}
 		if len(f.Fit.SetAside) > 0 {
@@ -78,7 +78,7 @@ func TestSource(t *testing.T) {
 			t.Errorf("%s: the diagnosis is %q, want a sign of the bug", s.ID, f.Diagnosis.Answer)
 		}
 		if versionsOf(f.Setup) != versionsOf(setup) {
-			t.Errorf("%s: the log fits %s, want the versions of %s", s.ID, f.Setup.Words(), setup.Words())
+			t.Errorf("%s: the log fits %s, want the versions of %s", s.ID, f.Setup.Label(), setup.Label())
 		}
 		for _, c := range lines.Counts() {
 			if c.Unknown > 0 && lines.Choices() == nil {

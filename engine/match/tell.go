@@ -56,8 +56,8 @@ func linesOfSchedule(m engine.Machine, schedule engine.Schedule, property string
 		if !violated {
 			until = slices.Clone(all)
 		}
-		for _, v := range step.Verdicts {
-			violated = violated || v.Property == property && v.Outcome == engine.Broken
+		for _, v := range step.Properties {
+			violated = violated || v.Property == property && v.Result == engine.Violated
 		}
 	}
 	return until, all

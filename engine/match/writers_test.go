@@ -24,7 +24,7 @@ func TestWriters(t *testing.T) {
 			logs, all := c.logs(t, trace)
 			for _, w := range logs {
 				if !slices.Contains(writers, w.Component) {
-					t.Fatalf("%s %s: %s logs, and the components with a log are %v", s.ID, setup.Words(), w.Component, writers)
+					t.Fatalf("%s %s: %s logs, and the components with a log are %v", s.ID, setup.Label(), w.Component, writers)
 				}
 			}
 			if len(all) == 0 {
@@ -35,7 +35,7 @@ func TestWriters(t *testing.T) {
 				known += n.Known
 			}
 			if known != len(all) {
-				t.Errorf("%s %s: %d of %d lines have a form, want all: %+v", s.ID, setup.Words(), known, len(all), all)
+				t.Errorf("%s %s: %d of %d lines have a form, want all: %+v", s.ID, setup.Label(), known, len(all), all)
 			}
 		}
 	}

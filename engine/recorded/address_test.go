@@ -30,7 +30,7 @@ func TestAddress(t *testing.T) {
 // The address of a run without events shows the initial state, not the end of the recorded run.
 func TestStartOfRun(t *testing.T) {
 	s := opened(t, "token.out", "token.dot")
-	start := address.Of(s, s.Default(), s.Run).At(0).Dropped()
+	start := address.Of(s, s.Default(), s.Run).AtStep(0).Truncated()
 	path, query, _ := strings.Cut(start.String(), "?")
 	a, err := address.Parse([]*engine.Scenario{s}, path, query)
 	if err != nil {

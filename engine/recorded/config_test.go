@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 func configured(name, config string) recorded.File {
@@ -58,7 +58,7 @@ func TestConfigurationReplacesDefinitions(t *testing.T) {
 			continue
 		}
 		var got, variables []string
-		if d := recording.Of(s).Definition; d != nil {
+		if d := traceinfo.Of(s).Definition; d != nil {
 			got = append(strings.Split(d.Text, "\n"), d.Operators...)
 			variables = d.Variables
 		}
@@ -93,7 +93,7 @@ func TestConfigurationOpensUnderTheIDThatIgnoredIt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Equal(recording.Of(s).Definition.Variables, []string{"y"}) {
-		t.Errorf("the definition is %+v, want Strict", recording.Of(s).Definition)
+	if !slices.Equal(traceinfo.Of(s).Definition.Variables, []string{"y"}) {
+		t.Errorf("the definition is %+v, want Strict", traceinfo.Of(s).Definition)
 	}
 }

@@ -8,8 +8,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
 	"interleave/engine/render/timeline"
+	"interleave/engine/traceinfo"
 )
 
 // withSpecs opens a trace with modules, each given as its name and its body.
@@ -46,7 +46,7 @@ func TestVariablesThatAPropertyReads(t *testing.T) {
 		{"not in the subscript", "vars == <<x, y, z>>\nSafe == [][x' > x]_vars", "x"},
 		{"not in PlusCal", "(* --algorithm a\ndefine\n Safe == y\nend define *)\nSafe == x", "x"},
 	} {
-		d := recording.Of(withSpecs(t, trace, "M", c.spec)).Definition
+		d := traceinfo.Of(withSpecs(t, trace, "M", c.spec)).Definition
 		if d == nil {
 			t.Errorf("%s: found no definition of Safe in %q", c.name, c.spec)
 			continue
@@ -61,7 +61,7 @@ func TestDefinitionAcrossModules(t *testing.T) {
 	trace := tlcTrace(": x = 0; y = 0", "Go: x = 1")
 	const model = "EXTENDS Base, Naturals\n\\* why\nSafe == Inv\n\n\\* the next one\nOther == 1"
 	const base = "  Low == y\n  Inv ==\n    x < Low \\* at most"
-	d := recording.Of(withSpecs(t, trace, "M", model, "Base", base)).Definition
+	d := traceinfo.Of(withSpecs(t, trace, "M", model, "Base", base)).Definition
 	if d == nil {
 		t.Fatalf("found no definition of Safe in %q", model)
 	}
@@ -77,7 +77,7 @@ func TestDefinitionAcrossModules(t *testing.T) {
 	if d.Lacks != nil {
 		t.Errorf("the missing modules are %q, want nil", d.Lacks)
 	}
-	if d := recording.Of(withSpecs(t, trace, "M", model)).Definition; d.Variables != nil || !slices.Equal(d.Lacks, []string{"Base"}) {
+	if d := traceinfo.Of(withSpecs(t, trace, "M", model)).Definition; d.Variables != nil || !slices.Equal(d.Lacks, []string{"Base"}) {
 		t.Errorf("without Base, the variables are %q and the missing modules %q, want nil and Base", d.Variables, d.Lacks)
 	}
 	undefined := []*engine.Scenario{
@@ -86,11 +86,11 @@ func TestDefinitionAcrossModules(t *testing.T) {
 		opened(t, "commit-dead.out", "Commit.tla"),
 	}
 	for _, s := range undefined {
-		if recording.Of(s).Definition != nil {
-			t.Errorf("%s has the definition %+v, want none", s.Title, recording.Of(s).Definition)
+		if traceinfo.Of(s).Definition != nil {
+			t.Errorf("%s has the definition %+v, want none", s.Title, traceinfo.Of(s).Definition)
 		}
 	}
-	d = recording.Of(opened(t, "commit-shipped.out", "commit-shipped.dot", "Commit.tla")).Definition
+	d = traceinfo.Of(opened(t, "commit-shipped.out", "commit-shipped.dot", "Commit.tla")).Definition
 	if d == nil || !slices.Equal(d.Variables, []string{"state"}) {
 		t.Errorf("beside a state graph, the definition is %+v, want one that reads only state", d)
 	}
@@ -105,7 +105,7 @@ func TestDefinitionInQuint(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if d := recording.Of(s).Definition; d == nil || d.Text != "val safe = all {\n  x <= low,\n}" || !slices.Equal(d.Variables, []string{"x", "y"}) {
+	if d := traceinfo.Of(s).Definition; d == nil || d.Text != "val safe = all {\n  x <= low,\n}" || !slices.Equal(d.Variables, []string{"x", "y"}) {
 		t.Errorf("the definition is %+v, want the whole text of safe, which reads x and y", d)
 	}
 }
@@ -186,7 +186,7 @@ func TestDefinitionsOfSeveralProperties(t *testing.T) {
 		"Unknown and B": "B == Live\nLive == <>(Low = 3)",
 	} {
 		trace := strings.Replace(tlcTrace(": x = 0; y = 0", "Go: x = 1"), "Invariant Safe is", "Temporal properties "+names+" were", 1)
-		if d := recording.Of(withSpecs(t, trace, "M", spec)).Definition; d == nil || d.Text != want || !slices.Equal(d.Operators, []string{"Low == y"}) {
+		if d := traceinfo.Of(withSpecs(t, trace, "M", spec)).Definition; d == nil || d.Text != want || !slices.Equal(d.Operators, []string{"Low == y"}) {
 			t.Errorf("%s: the definition is %+v, want the text %q and the operator Low", names, d, want)
 		}
 	}

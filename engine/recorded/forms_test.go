@@ -9,7 +9,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 func openForms(t testing.TB, names ...string) *engine.Scenario {
@@ -319,10 +319,10 @@ func TestEachTraceOfAFile(t *testing.T) {
 	want := []string{"Mild in 2", "Shut in 2", "Mild in 3", "Mild in 3", "Mild in 4"}
 	for _, names := range [][]string{{"continue.out"}, {"continue.out", "whole.dot"}} {
 		first := openForms(t, names...)
-		if len(recording.Of(first).Traces) != len(want) || recording.Of(first).Traces[0].ID != first.ID {
-			t.Fatalf("%s has the traces %v, want %d, beginning with %s", names, recording.Of(first).Traces, len(want), first.ID)
+		if len(traceinfo.Of(first).Traces) != len(want) || traceinfo.Of(first).Traces[0].ID != first.ID {
+			t.Fatalf("%s has the traces %v, want %d, beginning with %s", names, traceinfo.Of(first).Traces, len(want), first.ID)
 		}
-		for i, trace := range recording.Of(first).Traces {
+		for i, trace := range traceinfo.Of(first).Traces {
 			s, err := trace.Open()
 			if err != nil {
 				t.Fatal(err)
@@ -337,8 +337,8 @@ func TestEachTraceOfAFile(t *testing.T) {
 			if s.Title != trace.Title {
 				t.Errorf("trace %d of %s has the title %q, want %q as listed", i+1, names, s.Title, trace.Title)
 			}
-			if recording.Of(s).Origin != recording.Of(first).Origin {
-				t.Errorf("trace %d of %s has the origin %v, want %v like the first", i+1, names, recording.Of(s).Origin, recording.Of(first).Origin)
+			if traceinfo.Of(s).Origin != traceinfo.Of(first).Origin {
+				t.Errorf("trace %d of %s has the origin %v, want %v like the first", i+1, names, traceinfo.Of(s).Origin, traceinfo.Of(first).Origin)
 			}
 			checkWarnings(t, s, fmt.Sprintf("5 traces. This is trace %d", i+1))
 		}

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // fuzzReader checks that a file is refused, or opens as a run that can be shown. A panic would
@@ -29,8 +29,8 @@ func fuzzReader(f *testing.F, seeds ...string) {
 			return
 		}
 		checkShown(t, s)
-		if n := len(recording.Of(s).Traces); n > 0 {
-			if s, err = recording.Of(s).Traces[n-1].Open(); err != nil {
+		if n := len(traceinfo.Of(s).Traces); n > 0 {
+			if s, err = traceinfo.Of(s).Traces[n-1].Open(); err != nil {
 				t.Fatal(err)
 			}
 			checkShown(t, s)
@@ -40,14 +40,14 @@ func fuzzReader(f *testing.F, seeds ...string) {
 
 func checkShown(t *testing.T, s *engine.Scenario) {
 	schedule := s.Run
-	if recording.Of(s).Origin == recording.OriginGraph {
+	if traceinfo.Of(s).Origin == traceinfo.OriginGraph {
 		for _, e := range s.Events() {
 			schedule = append(schedule, e.Event)
 		}
 	}
-	run := engine.Replay(s.Default().Machine(), schedule).Ended()
+	run := engine.Replay(s.Default().Machine(), schedule).Finalized()
 	for n := 1; n <= run.Len(); n++ {
-		if !run.Steps[n].Happened() && recording.Of(s).Origin != recording.OriginGraph {
+		if !run.Steps[n].Happened() && traceinfo.Of(s).Origin != traceinfo.OriginGraph {
 			t.Fatalf("step %d does not happen: %s", n, run.Steps[n].Reason)
 		}
 		run.Words(n)
@@ -55,7 +55,7 @@ func checkShown(t *testing.T, s *engine.Scenario) {
 		s.Details(run, n)
 	}
 	run.View(run.Len())
-	recording.Of(s).Variables(s.Default(), run.Steps[run.Len()].State)
+	traceinfo.Of(s).Variables(s.Default(), run.Steps[run.Len()].State)
 }
 
 func FuzzTLCOutput(f *testing.F) {

@@ -10,35 +10,35 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/explore"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 func TestGraphForms(t *testing.T) {
 	for _, c := range []struct {
 		files               string
 		states, transitions int
-		coverage            recording.Coverage
+		coverage            traceinfo.Coverage
 		warnings            []string
 	}{
-		{"stopped.dot", 4, 3, recording.CoverageUnknown, nil},
-		{"constraint.dot", 2, 1, recording.CoverageUnknown, nil},
-		{"whole.dot", 8, 14, recording.CoverageUnknown, nil},
-		{"lamps.dot", 4, 6, recording.CoverageUnknown, nil},
-		{"stopped.dot stopped.out", 4, 3, recording.CoveragePartial, []string{"TLC stopped early, with 1 state left on its queue"}},
-		{"stopped.dot continue.out", 4, 3, recording.CoveragePartial, []string{"it has 4 states, and TLC's output counts 8", "5 traces"}},
-		{"whole.dot stopped.out", 8, 14, recording.CoverageUnknown, nil},
-		{"whole.dot two-properties.out", 8, 14, recording.CoverageFinished, nil},
-		{"edge.dot edge.out", 4, 3, recording.CoveragePartial, []string{"stopped early", "State 3 of the trace is not in edge.dot"}},
-		{"cups.dot", 7, 8, recording.CoverageUnknown, []string{"SYMMETRY: Pour(c1) and Pour(c2)"}},
-		{"no-labels.dot", 4, 4, recording.CoverageUnknown, []string{"actionlabels"}},
-		{"bare.dot", 8, 14, recording.CoverageUnknown, []string{"actionlabels"}},
-		{"latin1.dot", 2, 1, recording.CoverageUnknown, []string{"Latin-1"}},
+		{"stopped.dot", 4, 3, traceinfo.CoverageUnknown, nil},
+		{"constraint.dot", 2, 1, traceinfo.CoverageUnknown, nil},
+		{"whole.dot", 8, 14, traceinfo.CoverageUnknown, nil},
+		{"lamps.dot", 4, 6, traceinfo.CoverageUnknown, nil},
+		{"stopped.dot stopped.out", 4, 3, traceinfo.CoveragePartial, []string{"TLC stopped early, with 1 state left on its queue"}},
+		{"stopped.dot continue.out", 4, 3, traceinfo.CoveragePartial, []string{"it has 4 states, and TLC's output counts 8", "5 traces"}},
+		{"whole.dot stopped.out", 8, 14, traceinfo.CoverageUnknown, nil},
+		{"whole.dot two-properties.out", 8, 14, traceinfo.CoverageFinished, nil},
+		{"edge.dot edge.out", 4, 3, traceinfo.CoveragePartial, []string{"stopped early", "State 3 of the trace is not in edge.dot"}},
+		{"cups.dot", 7, 8, traceinfo.CoverageUnknown, []string{"SYMMETRY: Pour(c1) and Pour(c2)"}},
+		{"no-labels.dot", 4, 4, traceinfo.CoverageUnknown, []string{"actionlabels"}},
+		{"bare.dot", 8, 14, traceinfo.CoverageUnknown, []string{"actionlabels"}},
+		{"latin1.dot", 2, 1, traceinfo.CoverageUnknown, []string{"Latin-1"}},
 	} {
 		t.Run(c.files, func(t *testing.T) {
 			s := openForms(t, strings.Fields(c.files)...)
 			r := explore.Search(t.Context(), s.Default().Machine(), explore.Options{})
-			if r.States != c.states || r.Transitions != c.transitions || recording.CoverageOf(s.Default()) != c.coverage {
-				t.Errorf("%d states, %d transitions, coverage %d; want %+v", r.States, r.Transitions, recording.CoverageOf(s.Default()), c)
+			if r.States != c.states || r.Transitions != c.transitions || traceinfo.CoverageOf(s.Default()) != c.coverage {
+				t.Errorf("%d states, %d transitions, coverage %d; want %+v", r.States, r.Transitions, traceinfo.CoverageOf(s.Default()), c)
 			}
 			if hasTrace := strings.HasSuffix(c.files, ".out"); (statusOf(s) == analysis.Violated) != hasTrace {
 				t.Errorf("the status is %s, want a violation exactly if a trace is among %s", statusOf(s), c.files)
@@ -52,9 +52,9 @@ func TestOutputWithoutTraceCompletesAGraph(t *testing.T) {
 	output := func(states int) recorded.File {
 		return recorded.File{Content: fmt.Appendf(nil, "Model checking completed. No error has been found.\n15 states generated, %d distinct states found, 0 states left on queue.\n", states)}
 	}
-	for states, want := range map[int]recording.Coverage{8: recording.CoverageFinished, 7: recording.CoverageUnknown, 9: recording.CoveragePartial} {
+	for states, want := range map[int]traceinfo.Coverage{8: traceinfo.CoverageFinished, 7: traceinfo.CoverageUnknown, 9: traceinfo.CoveragePartial} {
 		s, err := recorded.Open(append(formFiles(t, "whole.dot"), output(states)))
-		if err != nil || recording.CoverageOf(s.Default()) != want || (len(s.Warnings) == 0) != (states == 8) {
+		if err != nil || traceinfo.CoverageOf(s.Default()) != want || (len(s.Warnings) == 0) != (states == 8) {
 			t.Errorf("an output of %d states gives %+v, %v, want the coverage %v, and warnings unless it has 8 states",
 				states, s, err, want)
 		}
@@ -68,8 +68,8 @@ func TestTraceOpensAloneIfItsOwnGraphLacksItsSteps(t *testing.T) {
 	if err != nil {
 		t.Fatalf("opening the trace beside cups.dot failed: %v", err)
 	}
-	if recording.Of(s).Origin != recording.OriginTrace {
-		t.Fatalf("the origin is %v, want %v", recording.Of(s).Origin, recording.OriginTrace)
+	if traceinfo.Of(s).Origin != traceinfo.OriginTrace {
+		t.Fatalf("the origin is %v, want %v", traceinfo.Of(s).Origin, traceinfo.OriginTrace)
 	}
 	if len(s.Run) != 2 {
 		t.Fatalf("the run has %d steps, want 2", len(s.Run))

@@ -16,19 +16,19 @@ import (
 const maxComparedEdges = 2_000_000
 
 // sharesVariable reports whether the graph has a variable of a trace.
-func (v *version) sharesVariable(t *read.Run) bool {
+func (v *version) sharesVariable(t *read.ParsedTrace) bool {
 	return slices.ContainsFunc(t.States[0].Vars, func(x trace.Var) bool { return slices.Contains(v.Graph.Vars, x.Name) })
 }
 
 // isOfOtherModel reports whether the graph has neither a variable of a trace nor its sequence of actions.
-func (v *version) isOfOtherModel(t *read.Run) bool {
+func (v *version) isOfOtherModel(t *read.ParsedTrace) bool {
 	return !v.sharesVariable(t) && v.contradictsActions(t)
 }
 
 // contradictsActions reports whether no path from a first state has the names of a trace's actions. A name such as Next
 // fits any other name. Arguments do not count, because older versions of TLC omit them. It returns false if it cannot
 // tell within [maxComparedEdges].
-func (v *version) contradictsActions(t *read.Run) bool {
+func (v *version) contradictsActions(t *read.ParsedTrace) bool {
 	if v.Graph.Unlabelled {
 		return false
 	}
@@ -66,7 +66,7 @@ func (v *version) contradictsActions(t *read.Run) bool {
 
 // findOtherModel returns a version of another model, if a trace can be followed only in such versions. Otherwise it
 // returns nil. A trace that can be followed in no version is left to [graphSet.locateTrace], which refuses it.
-func (g *graphSet) findOtherModel(t *read.Run) *version {
+func (g *graphSet) findOtherModel(t *read.ParsedTrace) *version {
 	var other *version
 	for i := range g.versions {
 		v := &g.versions[i]
@@ -85,7 +85,7 @@ func (g *graphSet) findOtherModel(t *read.Run) *version {
 }
 
 // describeDoubt returns a notice if the states of a trace in the graph are only a guess, and otherwise nil.
-func (v *version) describeDoubt(t *read.Run) []string {
+func (v *version) describeDoubt(t *read.ParsedTrace) []string {
 	if v.sharesVariable(t) {
 		return nil
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // edited returns a test file in which each old text is replaced by the new one that follows it.
@@ -37,12 +37,12 @@ func TestTraceBesideAGraphWithoutItsVariables(t *testing.T) {
 	)
 	type files = []recorded.File
 	type result struct {
-		Origin   recording.Origin
+		Origin   traceinfo.Origin
 		HasDoubt bool // a notice outside JSON says that the graph may be of another model
 	}
-	alone := result{Origin: recording.OriginTrace}
-	doubted := result{Origin: recording.OriginGraph, HasDoubt: true}
-	trusted := result{Origin: recording.OriginGraph}
+	alone := result{Origin: traceinfo.OriginTrace}
+	doubted := result{Origin: traceinfo.OriginGraph, HasDoubt: true}
+	trusted := result{Origin: traceinfo.OriginGraph}
 	for _, c := range []struct {
 		name  string
 		files files
@@ -67,7 +67,7 @@ func TestTraceBesideAGraphWithoutItsVariables(t *testing.T) {
 				t.Fatalf("the stored files do not reopen: %v", err)
 			}
 			isDoubt := func(notice string) bool { return strings.Contains(notice, "another model") }
-			got := result{recording.Of(s).Origin, slices.ContainsFunc(s.LeavesOut, isDoubt)}
+			got := result{traceinfo.Of(s).Origin, slices.ContainsFunc(s.LeavesOut, isDoubt)}
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Errorf("the scenario differs (-want +got):\n%s", diff)
 			}

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // reachableSteps lists each step that can be reached in a graph with one variable, as "0 Enter 1".
@@ -61,8 +61,8 @@ func TestStepsThatTLCRefusedAreLeftOut(t *testing.T) {
 		}
 	}
 	s := opened(t, name, "misread/refused-steps.out")
-	if got := recording.Of(s).Coverage(s.Default()); got != recording.CoverageFinished {
-		t.Errorf("beside TLC's output the coverage is %v, want %v", got, recording.CoverageFinished)
+	if got := traceinfo.Of(s).Coverage(s.Default()); got != traceinfo.CoverageFinished {
+		t.Errorf("beside TLC's output the coverage is %v, want %v", got, traceinfo.CoverageFinished)
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 
 // varsWithoutWrappers returns the variables of a state as they are drawn.
 func (m *graphMachine) varsWithoutWrappers(n int) []trace.Var {
-	return m.layout.Wrappers.Unpack(m.stateOf(m.shownVersion, n).Vars)
+	return m.topology.Wrappers.Unpack(m.stateOf(m.shownVersion, n).Vars)
 }
 
 // changesBetween returns the unpacked variables that differ between two states. It parses no
@@ -28,12 +28,12 @@ func (m *graphMachine) changesBetween(from, to int) []trace.Change {
 			after = append(after, trace.Var{Name: name, Value: read(to)})
 		}
 	}
-	return trace.ChangedVars(m.layout.Wrappers.Unpack(before), m.layout.Wrappers.Unpack(after))
+	return trace.ChangedVars(m.topology.Wrappers.Unpack(before), m.topology.Wrappers.Unpack(after))
 }
 
 // interpretStep returns who takes a step from a state, and what happens to messages in it.
 func (m *graphMachine) interpretStep(action trace.Action, from int, changes []trace.Change) (actor string, transits []engine.Transit) {
-	return m.layout.InterpretStep(action, changes, func() []trace.Var { return m.varsWithoutWrappers(from) })
+	return m.topology.InterpretStep(action, changes, func() []trace.Var { return m.varsWithoutWrappers(from) })
 }
 
 // failsAt reports whether a state is the one in which the checker has found a violation.
@@ -43,10 +43,10 @@ func (m *graphMachine) failsAt(state int) bool {
 
 // processOfEvent returns the process at which an event is offered.
 func (m *graphMachine) processOfEvent(h *graphEvent) string {
-	if m.layout.Has(h.lane) {
+	if m.topology.Has(h.lane) {
 		return h.lane
 	}
-	return m.layout.ActingProcess(nil, h.action)
+	return m.topology.ActingProcess(nil, h.action)
 }
 
 func (m *graphMachine) drawScene(p *position, c scene.Context) scene.Scene {

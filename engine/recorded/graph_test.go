@@ -99,8 +99,8 @@ func TestTwoGraphs(t *testing.T) {
 	if got := possible(pair.A.Machine, pair.A.Steps[3].State); !strings.Contains(got, ", ") {
 		t.Errorf("at step 3 the trace can only go on with %s, want several events", got)
 	}
-	last := pair.A.Steps[7].Verdicts
-	if found := last[len(last)-1]; found.Title != "Invariant Agreement is violated" || found.Outcome != engine.Reached {
+	last := pair.A.Steps[7].Properties
+	if found := last[len(last)-1]; found.Title != "Invariant Agreement is violated" || found.Result != engine.Reached {
 		t.Errorf("the last state has %+v, want the violation of Agreement to be reached", found)
 	}
 }

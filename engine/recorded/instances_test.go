@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 func TestPropertyReadsThroughInstances(t *testing.T) {
-	d := recording.Of(opened(t, "misread/instance.out", "misread/Desk.tla", "misread/Ticket.tla")).Definition
+	d := traceinfo.Of(opened(t, "misread/instance.out", "misread/Desk.tla", "misread/Ticket.tla")).Definition
 	if !slices.Equal(d.Variables, []string{"held"}) {
 		t.Errorf("InRange reads %v, want only held", d.Variables)
 	}
@@ -27,7 +27,7 @@ func TestPropertyReadsThroughInstances(t *testing.T) {
 		{"a module that was not opened", "Low == z\nI == INSTANCE Absent WITH p <- y\nSafe == I!Low = x", "x"},
 		{"an instance of itself", "I == INSTANCE M WITH x <- x\nSafe == x /\\ I!Safe", "x"},
 	} {
-		d := recording.Of(withSpecs(t, trace, "M", c.spec, "Inner", inner, "Deep", "Get == r")).Definition
+		d := traceinfo.Of(withSpecs(t, trace, "M", c.spec, "Inner", inner, "Deep", "Get == r")).Definition
 		if got := strings.Join(d.Variables, " "); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}

@@ -32,7 +32,7 @@ func (m *traceMachine) timeline() engine.Timeline[position] {
 }
 
 // failureName returns the label of a failure for which the file names no property, or else "".
-func failureName(t *read.Run) string {
+func failureName(t *read.ParsedTrace) string {
 	switch kind := t.Finding.Kind; {
 	case kind == read.Deadlock:
 		return "Deadlock"
@@ -49,7 +49,7 @@ func failureName(t *read.Run) string {
 }
 
 // lastWrite returns the last step before the end of a trace that changes a variable, or 0.
-func lastWrite(t *read.Run, variable string) int {
+func lastWrite(t *read.ParsedTrace, variable string) int {
 	for i, v := range t.States[0].Vars {
 		for step := t.StepCount() - 1; step > 0 && v.Name == variable; step-- {
 			if !t.States[step].Vars[i].Value.Equal(t.States[step-1].Vars[i].Value) {

@@ -11,7 +11,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // cleanSamples has a file of each format and form, as its tool wrote it.
@@ -57,7 +57,7 @@ func leftOut(s *engine.Scenario) (count int, named []int) {
 // everythingShown returns all that a file says, with its further traces and without its warnings.
 func everythingShown(t *testing.T, s *engine.Scenario) string {
 	all := []*engine.Scenario{s}
-	for _, further := range recording.Of(s).Traces[min(1, len(recording.Of(s).Traces)):] {
+	for _, further := range traceinfo.Of(s).Traces[min(1, len(traceinfo.Of(s).Traces)):] {
 		next, err := further.Open()
 		if err != nil {
 			t.Fatal(err)
@@ -66,7 +66,7 @@ func everythingShown(t *testing.T, s *engine.Scenario) string {
 	}
 	var b strings.Builder
 	for _, s := range all {
-		fmt.Fprintln(&b, s.Title, actionsOf(s), recording.Of(s).Definition)
+		fmt.Fprintln(&b, s.Title, actionsOf(s), traceinfo.Of(s).Definition)
 		for step := range len(s.Run) + 1 {
 			fmt.Fprintln(&b, valuesAt(t, s, step))
 		}

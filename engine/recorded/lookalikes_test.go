@@ -57,7 +57,7 @@ func TestProcessesWithLookalikesDiffer(t *testing.T) {
 	if !rows[0].Differs {
 		t.Error(`the row with 1 and "1" does not differ`)
 	}
-	if a, b := rows[0].Cells[0].Said(), rows[0].Cells[1].Said(); a != "1" || b != `"1"` {
+	if a, b := rows[0].Cells[0].DisplayText(), rows[0].Cells[1].DisplayText(); a != "1" || b != `"1"` {
 		t.Errorf(`the row shows %s and %s, want 1 and "1"`, a, b)
 	}
 }

@@ -37,7 +37,7 @@ type traceEvents struct {
 
 // newTraceEvents makes an event of each action with its arguments and its process. If that would
 // give more events than a machine can have, the later steps share one event.
-func newTraceEvents(t *read.Run, texts read.Specs) *traceEvents {
+func newTraceEvents(t *read.ParsedTrace, texts read.Specs) *traceEvents {
 	s := numberEvents(t, len(t.States))
 	if len(s.actions) > maxEvents {
 		s = numberEvents(t, maxEvents-1)
@@ -56,7 +56,7 @@ func newTraceEvents(t *read.Run, texts read.Specs) *traceEvents {
 
 // numberEvents numbers the events in the order in which they first occur. All events beyond the limit become a
 // single event.
-func numberEvents(t *read.Run, limit int) *traceEvents {
+func numberEvents(t *read.ParsedTrace, limit int) *traceEvents {
 	s := &traceEvents{next: make([]int, len(t.States))}
 	processes := infer.StableProcessSet(&t.Trace, "")
 	numbers := map[string]int{}
@@ -108,9 +108,9 @@ func (e *traceEvents) schedule(m engine.Machine) engine.Schedule {
 // traceMachine presents a trace as a machine. In each state, only the recorded event can happen.
 type traceMachine struct {
 	*traceEvents
-	trace             *read.Run
+	trace             *read.ParsedTrace
 	hidden            map[string]bool
-	layout            *infer.Layout
+	topology          *infer.Topology
 	drawer            *draw.TraceDrawer
 	propertyVariables []string          // those that the violated property reads
 	source            *infer.NameSource // the variable that names the steps, or nil
@@ -122,7 +122,7 @@ type traceMachine struct {
 // compile returns the engine's machine for the trace in this setup.
 func (m *traceMachine) compile() engine.Machine {
 	t := m.trace
-	c := m.layout
+	c := m.topology
 	initial := sync.OnceValue(func() []engine.Transit { return c.MessagesInFlight(c.Trace.States[0].Vars) })
 	return engine.Compile(engine.Model[position]{
 		Actions:    m.actionsOfEvents(),
@@ -152,7 +152,7 @@ func (m *traceMachine) actionsOfEvents() []engine.Action[position] {
 			Group:     engine.GroupLog,
 			Fair:      true,
 			Label:     "{0}",
-			Component: m.layout.ProcessKey(at[n]),
+			Component: m.topology.ProcessKey(at[n]),
 			Each:      [][]engine.Arg{{{Name: m.names[n], Short: fmt.Sprint(n + 1)}}},
 			Source:    m.sources[n],
 			Unless: func(s *position, _ engine.At) engine.Reason {
@@ -174,20 +174,20 @@ func (m *traceMachine) applyEvent(s *position, _ engine.At, record *engine.Recor
 	s.At = int32(to)
 	if record != nil {
 		actor, transits := m.interpretStep(int(from))
-		m.layout.RecordStep(actor, transits, record)
+		m.topology.RecordStep(actor, transits, record)
 	}
 }
 
 // interpretStep returns who takes the step that leads on from a state, and what happens to messages
 // in it.
 func (m *traceMachine) interpretStep(from int) (actor string, transits []engine.Transit) {
-	t := m.layout.Trace
+	t := m.topology.Trace
 	to, action, _ := t.Successor(from)
 	if t.NamesProcesses() {
-		return m.layout.ActingProcess(nil, action), m.layout.KnownTransits(m.trace.LoggedTransits(to))
+		return m.topology.ActingProcess(nil, action), m.topology.KnownTransits(m.trace.LoggedTransits(to))
 	}
 	before := func() []trace.Var { return t.VarsAt(from) }
-	return m.layout.InterpretStep(m.namedAction(from).WithActorFirst(), t.ChangesBetween(from, to), before)
+	return m.topology.InterpretStep(m.namedAction(from).WithActorFirst(), t.ChangesBetween(from, to), before)
 }
 
 func (m *traceMachine) stepFacts(from, to int) draw.Step {
@@ -202,7 +202,7 @@ func (m *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
 
 // violatedProperties returns the property that the checker found violated. It is violated where the run ends. The result is
 // nil for a run without a violation.
-func violatedProperties(t *read.Run) []engine.Property[position] {
+func violatedProperties(t *read.ParsedTrace) []engine.Property[position] {
 	if !t.HasViolation() {
 		return nil
 	}

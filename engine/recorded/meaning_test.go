@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 func TestNestedFieldNamesTheSteps(t *testing.T) {
@@ -34,10 +34,10 @@ func TestPreviewOfARecordSaysWhatItOmits(t *testing.T) {
 }
 
 func TestLongFormulaIsTheViolatedProperty(t *testing.T) {
-	if d := recording.Of(opened(t, "misread/long-formula.tla")).Definition; d == nil || !strings.Contains(d.Text, "limit_si_8") {
+	if d := traceinfo.Of(opened(t, "misread/long-formula.tla")).Definition; d == nil || !strings.Contains(d.Text, "limit_si_8") {
 		t.Errorf("the property is %+v, want the whole formula", d)
 	}
-	if d := recording.Of(openForms(t, "apalache-violation.tla")).Definition; d != nil {
+	if d := traceinfo.Of(openForms(t, "apalache-violation.tla")).Definition; d != nil {
 		t.Errorf("a short formula has the definition %+v, want none, since the headline shows it", d)
 	}
 }
@@ -53,7 +53,7 @@ func TestRowsShowWhatTheFormulaReads(t *testing.T) {
 	if columns := sceneAt(t, replayed(s), 2).Aligned; len(columns) != 1 || columns[0].Path != "choice" {
 		t.Errorf("the rows show %+v, want choice", columns)
 	}
-	if reads := recording.Of(opened(t, "misread/long-formula.tla")).Definition.Variables; len(reads) != 1 || reads[0] != "weights" {
+	if reads := traceinfo.Of(opened(t, "misread/long-formula.tla")).Definition.Variables; len(reads) != 1 || reads[0] != "weights" {
 		t.Errorf("the long formula reads %q, want weights", reads)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // labels returns the names that a file gives to the steps of a run.
@@ -253,8 +253,8 @@ func TestStoredLogKeepsItsLines(t *testing.T) {
 	if err != nil {
 		t.Fatalf("opening the log under its new ID failed: %v", err)
 	}
-	if len(old.Run) != 6 || !recording.Of(old).Reread {
-		t.Errorf("under its old ID the log has %d steps, and Reread = %v, want 6 and true", len(old.Run), recording.Of(old).Reread)
+	if len(old.Run) != 6 || !traceinfo.Of(old).Reread {
+		t.Errorf("under its old ID the log has %d steps, and Reread = %v, want 6 and true", len(old.Run), traceinfo.Of(old).Reread)
 	}
 	if len(s.Run) != 6 {
 		t.Errorf("as a new file the log has %d steps, want 6", len(s.Run))
@@ -334,8 +334,8 @@ func TestVerdictsInEnvelopes(t *testing.T) {
 	if want := "An invariant is violated in step 3."; s.Title != want {
 		t.Errorf("the title is %q, want %q", s.Title, want)
 	}
-	if recording.Of(s).Recorded != "Apalache" {
-		t.Errorf("the trace was recorded by %q, want Apalache", recording.Of(s).Recorded)
+	if traceinfo.Of(s).Recorded != "Apalache" {
+		t.Errorf("the trace was recorded by %q, want Apalache", traceinfo.Of(s).Recorded)
 	}
 	title := opened(t, "misread/nested-assert.tool.out").Title
 	for _, want := range []string{"Stocked failed", "the shelf is empty"} {

@@ -82,7 +82,7 @@ func TestVariableNamesTheSteps(t *testing.T) {
 	for setup, want := range map[engine.Setup]string{s.Default(): "elect crash", none: "Next Next"} {
 		next := setup.Machine().Events()[0].Event
 		if got := labels(engine.Replay(setup.Machine(), engine.Schedule{next, next})); got != want {
-			t.Errorf("the graph with %s gives %q, want %q", setup.Words(), got, want)
+			t.Errorf("the graph with %s gives %q, want %q", setup.Label(), got, want)
 		}
 	}
 }

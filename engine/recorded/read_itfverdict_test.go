@@ -6,7 +6,7 @@ import (
 
 	"interleave/engine/analysis"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 func TestVerdictOfITF(t *testing.T) {
@@ -55,8 +55,8 @@ func TestVerdictOfITF(t *testing.T) {
 			t.Errorf("%s has the ID of a trace with another verdict", label)
 		}
 		ids[s.ID] = mayViolate
-		if (recording.Of(s).Recorded == "Apalache") != (c.meta == apalache) {
-			t.Errorf("%s is said to be recorded by %s", label, recording.Of(s).Recorded)
+		if (traceinfo.Of(s).Recorded == "Apalache") != (c.meta == apalache) {
+			t.Errorf("%s is said to be recorded by %s", label, traceinfo.Of(s).Recorded)
 		}
 		// Under the hash of its bytes, a trace was stored as a violation unless it said otherwise.
 		stored := map[string]analysis.Status{recorded.Hash(files): violated}

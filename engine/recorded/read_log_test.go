@@ -30,7 +30,7 @@ func TestLog(t *testing.T) {
 		if guess := strings.Contains(s.Mechanic, "guess"); guess != (len(files) == 1) || !strings.Contains(s.Mechanic, "event.nid") {
 			t.Errorf("it says %q, want event.nid, called a guess only if no field was named", s.Mechanic)
 		}
-		if sent := replayed(s).Passages(3); len(sent) != 1 || sent[0].To != "2" {
+		if sent := replayed(s).MessageEvents(3); len(sent) != 1 || sent[0].To != "2" {
 			t.Errorf("the messages of the last step are %v, want one message to 2", sent)
 		}
 	}

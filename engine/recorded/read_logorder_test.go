@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // logFiles returns a file for each pair of a name and a text.
@@ -212,8 +212,8 @@ func TestStoredFilesGetTheCorrectedOrder(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := labels(replayed(old)); got != want || !recording.Of(old).Reread {
-			t.Errorf("the stored steps are %s, and Reread = %v, want %s and true", got, recording.Of(old).Reread, want)
+		if got := labels(replayed(old)); got != want || !traceinfo.Of(old).Reread {
+			t.Errorf("the stored steps are %s, and Reread = %v, want %s and true", got, traceinfo.Of(old).Reread, want)
 		}
 		if s, err := recorded.Open(files); err != nil || s.ID == old.ID {
 			t.Errorf("a new upload has the same ID, or fails: %v", err)

@@ -9,7 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 func mustOpen(t *testing.T, files ...recorded.File) *engine.Scenario {
@@ -31,15 +31,15 @@ type runOutline struct {
 func outlineRuns(t *testing.T, first *engine.Scenario) (all []runOutline) {
 	t.Helper()
 	scenarios := []*engine.Scenario{first}
-	for i := 1; i < len(recording.Of(first).Traces); i++ {
-		s, err := recording.Of(first).Traces[i].Open()
+	for i := 1; i < len(traceinfo.Of(first).Traces); i++ {
+		s, err := traceinfo.Of(first).Traces[i].Open()
 		if err != nil {
 			t.Fatal(err)
 		}
 		scenarios = append(scenarios, s)
 	}
 	for _, s := range scenarios {
-		all = append(all, runOutline{recording.Of(s).Numbers, statusOf(s), recording.Of(s).TabName})
+		all = append(all, runOutline{traceinfo.Of(s).Numbers, statusOf(s), traceinfo.Of(s).TabName})
 	}
 	return all
 }
@@ -154,7 +154,7 @@ func TestEachRunHasItsOwnSearch(t *testing.T) {
 	output := file(t, "forms/stopped.out")
 	output.Content = []byte(strings.TrimSpace(string(output.Content)) + "\n\nAfter the fix:\n" + complete)
 	s := mustOpen(t, output, file(t, "forms/stopped.dot"))
-	if got := recording.Of(s).Coverage(s.Default()); got != recording.CoveragePartial {
-		t.Errorf("the graph of the stopped search has the coverage %v, want %v", got, recording.CoveragePartial)
+	if got := traceinfo.Of(s).Coverage(s.Default()); got != traceinfo.CoveragePartial {
+		t.Errorf("the graph of the stopped search has the coverage %v, want %v", got, traceinfo.CoveragePartial)
 	}
 }

@@ -15,7 +15,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 func gzipped(text string) string {
@@ -57,7 +57,7 @@ var transports = map[string]func(string) string{
 
 // content describes all that a scenario has read, except for its headline.
 func content(t testing.TB, s *engine.Scenario) string {
-	if recording.Of(s).Origin == recording.OriginGraph {
+	if traceinfo.Of(s).Origin == traceinfo.OriginGraph {
 		r := explore.Search(context.Background(), s.Default().Machine(), explore.Options{Threads: 1})
 		return fmt.Sprint(r.States, r.Transitions, len(s.Events()), s.Warnings)
 	}

@@ -9,7 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 func file(t testing.TB, name string) recorded.File {
@@ -59,7 +59,7 @@ func TestHeadlines(t *testing.T) {
 	}
 	twice := file(t, "commit-shipped.out").Content
 	twice = append(slices.Clone(twice), twice...)
-	if s, err := recorded.Open([]recorded.File{{Content: twice}}); err != nil || len(recording.Of(s).Traces) != 2 {
+	if s, err := recorded.Open([]recorded.File{{Content: twice}}); err != nil || len(traceinfo.Of(s).Traces) != 2 {
 		t.Errorf("a file with two runs gives %+v and the error %v, want 2 traces", s, err)
 	}
 	otherModel := recorded.File{Content: []byte(strings.Repeat("{\"id\": \"a\"}\n", 7))}

@@ -12,12 +12,12 @@ import (
 	"interleave/engine/recorded/internal/infer"
 	"interleave/engine/recorded/internal/read"
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 	"interleave/engine/value"
 )
 
 // newTraceScenario returns a scenario whose run is the trace.
-func newTraceScenario(t *read.Run, hash, file string, texts read.Specs) (*engine.Scenario, error) {
+func newTraceScenario(t *read.ParsedTrace, hash, file string, texts read.Specs) (*engine.Scenario, error) {
 	last := t.States[len(t.States)-1]
 	events := newTraceEvents(t, texts)
 	guess := infer.Guess(&t.Trace)
@@ -26,11 +26,11 @@ func newTraceScenario(t *read.Run, hash, file string, texts read.Specs) (*engine
 	property := cmp.Or(definition, t.WholeFormula())
 	sources := guess.FindNameSources()
 	namingField := guess.FindNamingField()
-	wholeStates := sync.OnceValues(func() (*read.Run, *draw.Drawer) {
+	wholeStates := sync.OnceValues(func() (*read.ParsedTrace, *draw.Drawer) {
 		whole := t.WithWholeStates()
 		return whole, draw.New(infer.Guess(&whole.Trace))
 	})
-	reading := func(u engine.Setup) (*read.Run, *draw.Drawer) {
+	reading := func(u engine.Setup) (*read.ParsedTrace, *draw.Drawer) {
 		if t.NamesProcesses() && u.Is(ProcessSetting, "none") {
 			return wholeStates()
 		}
@@ -43,10 +43,10 @@ func newTraceScenario(t *read.Run, hash, file string, texts read.Specs) (*engine
 			trace:             run,
 			hidden:            hiddenVariables(t, u),
 			propertyVariables: property.Variables,
-			layout:            drawer.Corrected(u),
+			topology:          drawer.Corrected(u),
 			source:            sources.Chosen(u),
 		}
-		r.drawer = drawer.ForSetup(r.layout, r.hidden, property).ForTrace()
+		r.drawer = drawer.ForSetup(r.topology, r.hidden, property).ForTrace()
 		if hasDeclined := len(sources) > 0 && u.Is(infer.NamesSetting, "none"); r.source == nil && !hasDeclined {
 			r.namingField = namingField
 		}
@@ -54,8 +54,8 @@ func newTraceScenario(t *read.Run, hash, file string, texts read.Specs) (*engine
 	}
 	build := cacheMachines(func(u engine.Setup) engine.Machine { return newMachine(u).compile() })
 	title := cmp.Or(t.Module, strings.TrimSuffix(file, ".out"), "A recorded run")
-	opened := &recording.Recording{
-		Origin:     recording.OriginTrace,
+	opened := &traceinfo.Recording{
+		Origin:     traceinfo.OriginTrace,
 		Recorded:   t.Tool,
 		Definition: cmp.Or(definition, t.FormulaAsDefinition()),
 	}
@@ -78,7 +78,7 @@ func newTraceScenario(t *read.Run, hash, file string, texts read.Specs) (*engine
 		opened.TabName = file
 	}
 	if t.Log {
-		opened.Origin = recording.OriginLog
+		opened.Origin = traceinfo.OriginLog
 	}
 	opened.Variables = func(u engine.Setup, state engine.State) value.Value {
 		run, _ := reading(u)

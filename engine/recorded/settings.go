@@ -25,7 +25,7 @@ type MessageVariable = infer.MessageVariable
 func MessageVariables(u engine.Setup) []MessageVariable { return infer.MessageVariables(u) }
 
 // hiddenVariables returns the variables that a setup hides.
-func hiddenVariables(t *read.Run, u engine.Setup) map[string]bool {
+func hiddenVariables(t *read.ParsedTrace, u engine.Setup) map[string]bool {
 	hidden := map[string]bool{}
 	choices := map[string]string{}
 	for _, a := range u.All() {
@@ -40,7 +40,7 @@ func hiddenVariables(t *read.Run, u engine.Setup) map[string]bool {
 }
 
 // displaySettings returns the settings with which a reader chooses the processes and hides variables.
-func displaySettings(t *read.Run, guess *infer.Layout) []engine.Switch {
+func displaySettings(t *read.ParsedTrace, guess *infer.Topology) []engine.Switch {
 	all := []engine.Switch{guess.ProcessSetting()}
 	for i, v := range t.States[0].Vars {
 		choices := []engine.Option{{Key: "off", Title: "off"}, {Key: "on", Title: "on"}}

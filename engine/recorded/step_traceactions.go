@@ -17,7 +17,7 @@ type edgeEnds struct{ from, to int }
 
 // findTraceActions returns the action of each step of a trace that has a name. way is the trace, located in v. It
 // returns nil if the graph has labels.
-func (g *graphSet) findTraceActions(v *version, t *read.Run, path []graphStep) map[edgeEnds]trace.Action {
+func (g *graphSet) findTraceActions(v *version, t *read.ParsedTrace, path []graphStep) map[edgeEnds]trace.Action {
 	if !v.Graph.Unlabelled || !v.sharesVariable(t) {
 		return nil
 	}

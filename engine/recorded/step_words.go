@@ -31,7 +31,7 @@ func (m *traceMachine) describeStep(from int, hasOwnNames bool) engine.Words {
 		return words
 	}
 	to, _, _ := m.trace.Successor(from)
-	name := m.drawer.NameStep(m.layout.Trace.ChangesBetween(from, to), m.stepFacts(from, to), source)
+	name := m.drawer.NameStep(m.topology.Trace.ChangesBetween(from, to), m.stepFacts(from, to), source)
 	if name == "" {
 		return words
 	}

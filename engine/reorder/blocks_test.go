@@ -30,7 +30,7 @@ func TestBlocksKeepTheirPromise(t *testing.T) {
 			for _, b := range reorder.Blocks(f, step, strip, keySteps) {
 				seen[b.Remedy]++
 				if fault := checkBlock(f, step, strip, b); fault != "" {
-					t.Errorf("at %s, the block %+v is wrong: %s", at.At(step), b, fault)
+					t.Errorf("at %s, the block %+v is wrong: %s", at.AtStep(step), b, fault)
 				}
 			}
 		}

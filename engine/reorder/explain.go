@@ -36,9 +36,9 @@ func explainTooEarly(f *analysis.ExtendedRun, from, to int) string {
 	}
 	// No single step is needed, as when either of two would do.
 	_, _, reason := f.Trace.Machine.Step(f.Trace.Steps[to-1].State, f.Trace.Steps[from].Event)
-	return fmt.Sprintf("This event cannot happen at step %d: %s.", to, sentences.Spell(f.Setup.Scenario(), reason))
+	return fmt.Sprintf("This event cannot happen at step %d: %s.", to, sentences.HumanizeSettings(f.Setup.Scenario(), reason))
 }
 
 func caption(f *analysis.ExtendedRun, step int) string {
-	return sentences.Spell(f.Setup.Scenario(), cmp.Or(f.Trace.KeyEvent(step).Caption, f.Headline(step)))
+	return sentences.HumanizeSettings(f.Setup.Scenario(), cmp.Or(f.Trace.KeyEvent(step).Caption, f.Headline(step)))
 }

@@ -37,7 +37,7 @@ func Matters(f *analysis.ExtendedRun, step int, setup engine.Setup, moments []in
 			moved = analysis.Extend(source.Replay, setup, run.schedule)
 		}
 		if moved.Trace.Steps[run.step].Happened() {
-			seen[moved.Marks.Failure >= 0] = true
+			seen[moved.Landmarks.Failure >= 0] = true
 		}
 		if len(seen) == 2 {
 			return true

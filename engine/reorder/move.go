@@ -36,7 +36,7 @@ func move(f *analysis.ExtendedRun, from, to int) (moved, bool) {
 // then cannot happen waits until it can, and equal events keep their order.
 func tryMove(f *analysis.ExtendedRun, from, to int) (moved, obstacle) {
 	if from == to {
-		return moved{schedule: f.Schedule[:max(f.Own, from)], step: from}, none
+		return moved{schedule: f.Schedule[:max(f.StepsBeforeTail, from)], step: from}, none
 	}
 	start := min(from, to) - 1
 	event := f.Trace.Steps[from].Event

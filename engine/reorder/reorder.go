@@ -23,17 +23,17 @@ type Alternative struct {
 // Find returns an order of events that avoids a violation of property. failure is the step of f that violates it.
 // Find returns false unless the scenario names a race, the other order has no failure, and the tail of that order
 // does not violate the property either.
-func Find(source analysis.Source, f *analysis.ExtendedRun, property string, failure int) (Alternative, bool) {
+func Find(backend analysis.Backend, f *analysis.ExtendedRun, property string, failure int) (Alternative, bool) {
 	declare := f.Setup.Scenario().Race
 	if declare == nil || failure <= 0 {
 		return Alternative{}, false
 	}
-	race := declare(engine.Moment{Trace: f.Trace, Step: failure, Rule: property, Harm: failure, Acts: f.Marks.Acts})
+	race := declare(engine.Moment{Trace: f.Trace, Step: failure, Rule: property, Harm: failure, Acts: f.Landmarks.Acts})
 	if race.Step <= 0 || race.Step > failure {
 		return Alternative{}, false
 	}
 	schedule, ok := swap(f, race, failure)
-	if !ok || !avoids(source.Extend(f.Setup, schedule), property) {
+	if !ok || !avoids(backend.Extend(f.Setup, schedule), property) {
 		return Alternative{}, false
 	}
 	other := Alternative{Race: race, Schedule: schedule}
@@ -47,12 +47,12 @@ func Find(source analysis.Source, f *analysis.ExtendedRun, property string, fail
 
 func avoids(f *analysis.ExtendedRun, property string) bool {
 	for n := range f.Trace.Steps {
-		if slices.ContainsFunc(f.Trace.Broken(n), func(v engine.PropertyStatus) bool { return v.Property == property }) {
+		if slices.ContainsFunc(f.Trace.Violations(n), func(v engine.PropertyStatus) bool { return v.Property == property }) {
 			return false
 		}
 	}
 	hasKnownEnd := f.Stop == analysis.AtRest || f.Stop == analysis.InLoop
-	failsInOwnSteps := 0 <= f.Marks.Failure && f.Marks.Failure <= f.Own
+	failsInOwnSteps := 0 <= f.Landmarks.Failure && f.Landmarks.Failure <= f.StepsBeforeTail
 	return hasKnownEnd && !failsInOwnSteps
 }
 

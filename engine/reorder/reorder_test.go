@@ -24,7 +24,7 @@ func withCurrentResults() []*engine.Scenario {
 func find(s *engine.Scenario, preset string) (*analysis.ExtendedRun, reorder.Alternative, bool) {
 	setup, schedule, _ := s.Preset(preset)
 	f := analysis.Extend(nil, setup, schedule)
-	other, ok := reorder.Find(analysis.Replaying(), f, f.PropertyAt(max(f.Marks.Failure, 0)), f.Marks.Failure)
+	other, ok := reorder.Find(analysis.ReplayOnly(), f, f.PropertyAt(max(f.Landmarks.Failure, 0)), f.Landmarks.Failure)
 	return f, other, ok
 }
 
@@ -35,16 +35,16 @@ func TestRaces(t *testing.T) {
 		step, rival int
 		end         analysis.Outcome
 	}{
-		{"hdds-17458", "report", 15, 26, analysis.Well},
-		{"hdds-17579", "report", 23, 26, analysis.Well},
-		{"hdds-16832", "report", 49, 0, analysis.Dormant},
-		{"hdds-16804", "report", 55, 67, analysis.Well},
-		{"hdds-16804", "lesson", 8, 11, analysis.Well},
-		{"hdds-16810", "report", 8, 14, analysis.Well},
-		{"hdds-13086", "report", 5, 8, analysis.Well},
-		{"hdds-16092", "report", 11, 13, analysis.Well},
-		{"etcd-13766", "report", 9, 0, analysis.Well},
-		{"kafka-kip-101", "report", 7, 0, analysis.Well},
+		{"hdds-17458", "report", 15, 26, analysis.OK},
+		{"hdds-17579", "report", 23, 26, analysis.OK},
+		{"hdds-16832", "report", 49, 0, analysis.Latent},
+		{"hdds-16804", "report", 55, 67, analysis.OK},
+		{"hdds-16804", "lesson", 8, 11, analysis.OK},
+		{"hdds-16810", "report", 8, 14, analysis.OK},
+		{"hdds-13086", "report", 5, 8, analysis.OK},
+		{"hdds-16092", "report", 11, 13, analysis.OK},
+		{"etcd-13766", "report", 9, 0, analysis.OK},
+		{"kafka-kip-101", "report", 7, 0, analysis.OK},
 		{id: "hdds-17458", preset: "control"},
 		{id: "hdds-16810", preset: "gone"}, // d2 raises too far in both orders
 	} {
@@ -73,8 +73,8 @@ func TestAlternativesOfPresets(t *testing.T) {
 				t.Errorf("%s %s: the other order leaves the run before step %d", s.ID, preset.Name, other.Step)
 			}
 			replayed := analysis.Extend(nil, f.Setup, other.Schedule)
-			for n := other.Step; n <= replayed.Own; n++ {
-				if !replayed.Trace.Steps[n].Happened() || replayed.At(n) == analysis.Failed {
+			for n := other.Step; n <= replayed.StepsBeforeTail; n++ {
+				if !replayed.Trace.Steps[n].Happened() || replayed.OutcomeAt(n) == analysis.Failed {
 					t.Errorf("%s %s: step %d of the other order is infeasible or fails", s.ID, preset.Name, n)
 				}
 			}

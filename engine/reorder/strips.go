@@ -37,7 +37,7 @@ func (m Moment) IsPossible() bool { return m.Schedule != nil }
 
 // Helps reports whether the run ends well at some moment.
 func (s Strip) Helps() bool {
-	return slices.ContainsFunc(s.Moments, func(m Moment) bool { return m.Outcome == analysis.Well })
+	return slices.ContainsFunc(s.Moments, func(m Moment) bool { return m.Outcome == analysis.OK })
 }
 
 // Strips moves the event of a step of f, which must have happened, and replays each new schedule in the setups.
@@ -79,21 +79,21 @@ func IsFixed(f *analysis.ExtendedRun, step int) bool {
 
 func stripsBetween(f *analysis.ExtendedRun, step, first, last int, setups []engine.Setup) []Strip {
 	all := make([]Strip, len(setups))
-	source := &replaying{Source: analysis.Replaying(), machines: map[engine.Setup]engine.Machine{f.Setup: f.Trace.Machine}}
+	source := &replaying{Backend: analysis.ReplayOnly(), machines: map[engine.Setup]engine.Machine{f.Setup: f.Trace.Machine}}
 	for to := first; to <= last; to++ {
 		run, ok := move(f, step, to)
 		var result *analysis.Result
 		if ok {
-			result = analysis.Analyze(source, address.Of(f.Setup.Scenario(), f.Setup, run.schedule).At(run.step))
-			result = withFailingTail(source, result.Under(setups[0]))
+			result = analysis.Analyze(source, address.Of(f.Setup.Scenario(), f.Setup, run.schedule).AtStep(run.step))
+			result = withFailingTail(source, result.WithSetup(setups[0]))
 		}
 		for i, setup := range setups {
 			var m Moment
 			if ok {
 				if i > 0 { // without a search, the patch earns its ✓ only against a run that has failed unpatched
-					result = withFailingTail(source, cmp.Or(result.UnderRole(engine.SetupUnpatched), result))
+					result = withFailingTail(source, cmp.Or(result.WithRole(engine.SetupUnpatched), result))
 				}
-				m = judge(withFailingTail(source, result.Under(setup)))
+				m = judge(withFailingTail(source, result.WithSetup(setup)))
 			}
 			m.To = to
 			all[i].Setup = setup
@@ -106,33 +106,33 @@ func stripsBetween(f *analysis.ExtendedRun, step, first, last int, setups []engi
 // withFailingTail appends the tail's events to the schedule if only the tail fails (the outcome is
 // Open). The run itself then fails, so no search is needed to decide its outcome. Any other result
 // is returned unchanged.
-func withFailingTail(source analysis.Source, result *analysis.Result) *analysis.Result {
+func withFailingTail(backend analysis.Backend, result *analysis.Result) *analysis.Result {
 	f := result.Extended
 	if f.End != analysis.Open {
 		return result
 	}
-	return analysis.Analyze(source, f.StepInto(result.At, f.Trace.Len()).At(result.At.Step))
+	return analysis.Analyze(backend, f.AddressAt(result.Address, f.Trace.Len()).AtStep(result.Address.Step))
 }
 
 // judge returns the outcome of a run as a Moment. The result's address must be at the step of the moved event.
 func judge(result *analysis.Result) Moment {
 	f := result.Extended
-	step := result.At.Step
+	step := result.Address.Step
 	if !f.Trace.Steps[step].Happened() {
 		return Moment{}
 	}
 	box := verdict.OfEnding(result).Own()
-	m := Moment{Schedule: result.At.Schedule, Step: step, Outcome: f.End, Sign: box.Sign, Name: f.Trace.KeyEvent(step).Name}
+	m := Moment{Schedule: result.Address.Schedule, Step: step, Outcome: f.End, Sign: box.Sign, Name: f.Trace.KeyEvent(step).Name}
 	if box.Sign == analysis.Bad {
 		m.Failure = box.Label
 	}
 	return m
 }
 
-// replaying is an [analysis.Source] that builds each machine once. Strips do not use the server's source, because
+// replaying is an [analysis.Backend] that builds each machine once. Strips do not use the server's backend, because
 // their many runs would push everything else out of its caches.
 type replaying struct {
-	analysis.Source
+	analysis.Backend
 	machines map[engine.Setup]engine.Machine
 	report   *analysis.ExtendedRun // of the report's own run, with which each failure is compared
 }

@@ -27,7 +27,7 @@ func stripsOf(t *testing.T, link string) (address.Address, []reorder.Strip) {
 
 // letters has one for each moment: X fails, x recovers, d has a latent defect, o ends well, and . is impossible.
 func letters(s reorder.Strip) (row string) {
-	letterOf := map[analysis.Outcome]string{analysis.Failed: "X", analysis.Healed: "x", analysis.Dormant: "d", analysis.Well: "o", "": "."}
+	letterOf := map[analysis.Outcome]string{analysis.Failed: "X", analysis.Recovered: "x", analysis.Latent: "d", analysis.OK: "o", "": "."}
 	for _, m := range s.Moments {
 		row += letterOf[m.Outcome]
 	}
@@ -84,7 +84,7 @@ func TestOwnPlaceChangesNothing(t *testing.T) {
 			moments := reorder.Strips(f, step, at.Setup)[0].Moments
 			own := moments[step-moments[0].To]
 			if own.Step != step || !slices.Equal(own.Schedule[:len(at.Schedule)], at.Schedule) {
-				t.Errorf("%s becomes %v, want the same step and schedule", at.At(step), own)
+				t.Errorf("%s becomes %v, want the same step and schedule", at.AtStep(step), own)
 			}
 		}
 	}

@@ -41,17 +41,17 @@ func Address(a address.Address) Run {
 	uncached := func(_ address.Address, _ *analysis.ExtendedRun, compute func() []reorder.Strip) []reorder.Strip {
 		return compute()
 	}
-	return CachedAddress(analysis.Replaying(), uncached, a)
+	return CachedAddress(analysis.ReplayOnly(), uncached, a)
 }
 
-// CachedAddress is like [Address], for a server. The source must not search.
-func CachedAddress(source analysis.Source, strips StripCache, a address.Address) Run {
-	a = enterTail(source, a)
+// CachedAddress is like [Address], for a server. The backend must not search.
+func CachedAddress(backend analysis.Backend, strips StripCache, a address.Address) Run {
+	a = enterTail(backend, a)
 	run := Run{Asked: a, Shown: a}
 	if a.Move.To == 0 {
 		return run
 	}
-	run.Move, run.Refusal = findMove(source, strips, a)
+	run.Move, run.Refusal = findMove(backend, strips, a)
 	if run.Move == nil || run.Move.IsFixed {
 		run.Shown = Unmoved(a)
 		return run
@@ -59,21 +59,21 @@ func CachedAddress(source analysis.Source, strips StripCache, a address.Address)
 	moment := run.Move.Moment
 	to := address.Of(a.Scenario, run.Move.Strips[run.Move.ShownStrip].Setup, moment.Schedule)
 	to.Preset = a.Preset
-	to.Left = a.Left
-	to.Branches = a.Onto(to.Schedule, to.Step).Branches
-	run.Shown = to.At(moment.Step)
-	run.Shown.Look.Ending = run.Shown.Preset == ""
+	to.FromChapter = a.FromChapter
+	to.Branches = a.BranchTo(to.Schedule, to.Step).Branches
+	run.Shown = to.AtStep(moment.Step)
+	run.Shown.Display.Ending = run.Shown.Preset == ""
 	return run
 }
 
 // Unmoved returns a without its move: the run with its events in the listed order.
-func Unmoved(a address.Address) address.Address { return a.At(a.Step) }
+func Unmoved(a address.Address) address.Address { return a.AtStep(a.Step) }
 
 // enterTail turns the steps that a.Tail counts into events of the schedule. If a shows two runs side by side, it
 // only limits a.Tail to the length of the longer tail.
-func enterTail(source analysis.Source, a address.Address) address.Address {
+func enterTail(backend analysis.Backend, a address.Address) address.Address {
 	extended := func(second bool) *analysis.ExtendedRun {
-		return analysis.Analyze(source, a.Alone(second)).Extended
+		return analysis.Analyze(backend, a.SingleRun(second)).Extended
 	}
 	switch {
 	case a.Tail == 0:
@@ -81,7 +81,7 @@ func enterTail(source analysis.Source, a address.Address) address.Address {
 	case a.Scenario.FromFile() || a.Play.Name != "":
 		return a.InTail(0)
 	case !a.ShowsPair():
-		return extended(a.Look.Run == "b").StepInto(a, a.Step+a.Tail)
+		return extended(a.Display.Run == "b").AddressAt(a, a.Step+a.Tail)
 	}
 	last := max(extended(false).Trace.Len(), extended(true).Trace.Len())
 	a.Tail = min(a.Tail, min(last, address.MaxEvents)-a.Step)
@@ -89,11 +89,11 @@ func enterTail(source analysis.Source, a address.Address) address.Address {
 }
 
 // findMove returns the move that a asks for, or else a sentence on why there is none.
-func findMove(source analysis.Source, strips StripCache, a address.Address) (*Move, string) {
+func findMove(backend analysis.Backend, strips StripCache, a address.Address) (*Move, string) {
 	if a.Scenario.FromFile() || a.Compares() || a.Play.Name != "" {
 		return nil, "Only an event of a single run of a model can be moved."
 	}
-	result := analysis.Analyze(source, a)
+	result := analysis.Analyze(backend, a)
 	f := result.Extended
 	if a.Step == 0 || !f.Trace.Steps[a.Step].Happened() {
 		return nil, fmt.Sprintf("No event happens at step %d, so none is moved.", a.Step)

@@ -4,14 +4,14 @@ import (
 	"sync"
 
 	"interleave/engine"
-	"interleave/engine/answer"
+	"interleave/engine/patchspec"
 )
 
 // IsFollowUpChoice reports whether a follow-up in answer.txt makes this choice, although the switch is no version. Such a
 // choice counts as part of the node's code, and not as a setting.
 func IsFollowUpChoice(s *engine.Scenario, sw engine.Switch, choice string) bool {
 	isDefault := choice == sw.Choices[0].Key
-	if sw.Version || isDefault || s.Answer == "" {
+	if sw.Version || isDefault || s.AnswerText == "" {
 		return false
 	}
 	return followUpChoicesOf(s)[titledChoice{sw.Title, choice}]
@@ -30,7 +30,7 @@ func followUpChoicesOf(s *engine.Scenario) map[titledChoice]bool {
 		return known.(map[titledChoice]bool)
 	}
 	choices := map[titledChoice]bool{}
-	for _, followUp := range answer.Select(s.Answer, answer.FollowUp) {
+	for _, followUp := range patchspec.Select(s.AnswerText, patchspec.FollowUp) {
 		changed, err := s.Setup(followUp.Value("set"))
 		if err != nil {
 			continue

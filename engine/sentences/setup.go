@@ -11,9 +11,9 @@ import (
 
 var assignmentPattern = regexp.MustCompile(`([\w-]+)=([\w-]+)`)
 
-// Spell replaces each choice in a sentence that is written as on the command line, such as "kinds=ec", by the
+// HumanizeSettings replaces each choice in a sentence that is written as on the command line, such as "kinds=ec", by the
 // titles from the page's menus. All other text stays.
-func Spell(s *engine.Scenario, sentence string) string {
+func HumanizeSettings(s *engine.Scenario, sentence string) string {
 	if !strings.Contains(sentence, "=") {
 		return sentence
 	}

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/recording"
 	"interleave/engine/systems"
+	"interleave/engine/traceinfo"
 )
 
 func TestOf(t *testing.T) {
@@ -33,7 +33,7 @@ func TestOf(t *testing.T) {
 			explainsLeader: false,
 		},
 		{
-			scenario:       engine.Scenario{Recording: &recording.Recording{Origin: recording.OriginTrace}},
+			scenario:       engine.Scenario{Recording: &traceinfo.Recording{Origin: traceinfo.OriginTrace}},
 			title:          "the system",
 			testBed:        "the real system",
 			standing:       "not looked up in the system yet",

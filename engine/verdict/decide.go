@@ -71,7 +71,7 @@ func decide(b Box) (Kind, analysis.Sign, string) {
 	case c.Caveat == analysis.LatentDefect:
 		return Defect, analysis.Warning, defectLabel
 
-	case b.Outcome == analysis.Dormant: // in an outlook, ▲ would mean that some interleaving fails
+	case b.Outcome == analysis.Latent: // in an outlook, ▲ would mean that some interleaving fails
 		return Defect, analysis.NoSign, defectLabel
 
 	case b.Objection.Kind == AnotherRunFails:
@@ -117,11 +117,11 @@ func (b Box) isCutByBound() bool {
 // violatesProperty reports whether a step that the box judges violates a required property. An ending also judges the
 // tail.
 func (b Box) violatesProperty() bool {
-	if b.Of == nil {
+	if b.Result == nil {
 		return false
 	}
 	isEnding := b.Outlook == nil
-	return isEnding && b.Of.Extended.Marks.Dormant >= 0 || b.Of.Run().Status() == analysis.Violated
+	return isEnding && b.Result.Extended.Landmarks.Latent >= 0 || b.Result.Run().Status() == analysis.Violated
 }
 
 // showsCure reports whether the run alone would earn ✓. Versions other than the patch must also be free of an
@@ -132,7 +132,7 @@ func (b Box) showsCure() bool {
 		return false
 	}
 	if c.Achieved != "" { // the fix has prevented the failure before a bound has ended the run
-		return b.Of.Panic() == nil
+		return b.Result.Panic() == nil
 	}
 	return c.Kind == analysis.RunAvoidsBug || c.Kind == analysis.CannotFail && c.EndsWell
 }
@@ -140,16 +140,16 @@ func (b Box) showsCure() bool {
 // failureLabel names the failure of a run that has failed, or must fail.
 func failureLabel(b Box) string {
 	c := b.Conclusion
-	hasFailure := b.Of.Extended.Marks.Failure >= 0
+	hasFailure := b.Result.Extended.Landmarks.Failure >= 0
 	switch {
 	case c.IsOtherProblem && hasFailure: // the sentence and the story say that it is not this bug
-		return firstFitting(b.Of.Summarize(b.Step).Outcome, failsLabel)
+		return firstFitting(b.Result.Summarize(b.Step).Outcome, failsLabel)
 	case c.IsOneOfSeveral || !hasFailure:
 		return failsLabel
 	case c.Recovers:
 		return RecoversLabel
 	}
-	return b.Of.Summarize(b.Step).Outcome
+	return b.Result.Summarize(b.Step).Outcome
 }
 
 // riskLabel names a failure that other events could still prevent.
@@ -161,11 +161,11 @@ func riskLabel(b Box) string {
 	if b.Outlook != nil {
 		return "can fail from here"
 	}
-	step := b.Of.Extended.Marks.Failure
+	step := b.Result.Extended.Landmarks.Failure
 	if step < 0 {
 		return unnamed
 	}
-	failure := b.Of.Summarize(step).Outcome
+	failure := b.Result.Summarize(step).Outcome
 	return firstFitting("later, "+failure, failure, unnamed)
 }
 
@@ -175,7 +175,7 @@ func passingLabel(b Box) string {
 	c := b.Conclusion
 	switch {
 	case c.Kind == analysis.RunAvoidsBug || c.Achieved != "":
-		return cmp.Or(b.Of.Summarize(b.Of.Extended.Trace.Len()).Outcome, "avoids the failure")
+		return cmp.Or(b.Result.Summarize(b.Result.Extended.Trace.Len()).Outcome, "avoids the failure")
 	case c.Kind == analysis.RunPasses || c.Caveat != 0:
 		return noFailureLabel
 	case c.MayStall:

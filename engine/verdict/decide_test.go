@@ -32,7 +32,7 @@ func TestCaveatCostsTheTick(t *testing.T) {
 
 func TestLastingDefectIsNotCalledSafe(t *testing.T) {
 	box := boxWith(analysis.Conclusion{Kind: analysis.CannotFail, EndsWell: true})
-	box.Outcome = analysis.Dormant
+	box.Outcome = analysis.Latent
 	if kind, _, _ := decide(box); kind != Defect {
 		t.Errorf("a run that ends with a latent defect is %q, want %q", kind, Defect)
 	}

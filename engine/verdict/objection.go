@@ -34,6 +34,6 @@ func (o Objection) mayWarn() bool { return o.Kind == AnotherRunFails || o.Kind =
 
 // anotherRunFails returns the objection of a counterexample that a search has found.
 func anotherRunFails(run address.Address, risk, settings string) Objection {
-	found := address.Found(run.Setup, run.Schedule).At(run.Step)
+	found := address.Found(run.Setup, run.Schedule).AtStep(run.Step)
 	return Objection{Kind: AnotherRunFails, At: found, Risk: risk, Settings: settings}
 }

@@ -142,28 +142,28 @@ func TestPartialUpgradeWithNothingToPrevent(t *testing.T) {
 
 // A countingSource counts the searches for an outlook.
 type countingSource struct {
-	analysis.Source
+	analysis.Backend
 	outlooks int
 }
 
 func (s *countingSource) LookAhead(l analysis.OutlookQuery) *analysis.OutlookResult {
 	s.outlooks++
-	return s.Source.LookAhead(l)
+	return s.Backend.LookAhead(l)
 }
 
 // The patch fails this run and another fix passes it, so the box of that fix needs an outlook.
 func TestWithoutOutlooksSearchesNone(t *testing.T) {
-	source := &countingSource{Source: analysis.Searching(context.Background())}
+	source := &countingSource{Backend: analysis.Searching(context.Background())}
 	run := analysis.Analyze(source, parse(t, scenarios.All(), "hdds-17579?p=limit-no-hint"))
-	versions := compare.VersionSetups(run.At.Setup)
+	versions := compare.VersionSetups(run.Address.Setup)
 	for _, version := range versions {
-		verdict.OfEnding(run.Under(version.Setup).WithoutOutlooks())
+		verdict.OfEnding(run.WithSetup(version.Setup).WithoutOutlooks())
 	}
 	if source.outlooks != 0 {
 		t.Errorf("the verdicts have searched for %d outlooks, want none", source.outlooks)
 	}
 	for _, version := range versions {
-		verdict.OfEnding(run.Under(version.Setup))
+		verdict.OfEnding(run.WithSetup(version.Setup))
 	}
 	if source.outlooks == 0 {
 		t.Error("no box needs an outlook either, so the test shows nothing")
@@ -177,7 +177,7 @@ func TestFailingRunIsMarkedAsFound(t *testing.T) {
 		"Check has it":      "hdds-17458?v=om1.wait-one.om2.wait-one&p=half-step",
 	} {
 		failing := verdict.OfEnding(analysis.Analyze(nil, parse(t, scenarios.All(), link))).Own().Objection.At
-		if !failing.Look.Found {
+		if !failing.Display.Found {
 			t.Errorf("%s: %s is not marked as found", name, failing)
 		}
 	}

@@ -26,9 +26,9 @@ func TestSkippedTriggerGetsNoTick(t *testing.T) {
 
 func TestSwitchingInsertsTheEventsThatThePatchNeeds(t *testing.T) {
 	run := analysis.Analyze(nil, parse(t, scenarios.All(), needsMoreEvents))
-	switched := analysis.Analyze(nil, run.Switched(run.UnderRole(engine.SetupPatched).At))
+	switched := analysis.Analyze(nil, run.Switched(run.WithRole(engine.SetupPatched).Address))
 	boxes := verdict.Of(switched).Boxes
 	if boxes[0].Kind != verdict.Fails || boxes[1].Kind != verdict.Safe {
-		t.Errorf("%s is %q unpatched and %q patched, want a failure and its cure", switched.At, boxes[0].Kind, boxes[1].Kind)
+		t.Errorf("%s is %q unpatched and %q patched, want a failure and its cure", switched.Address, boxes[0].Kind, boxes[1].Kind)
 	}
 }

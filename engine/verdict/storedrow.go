@@ -8,8 +8,8 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/explore"
+	"interleave/engine/explore/checkplan"
 	"interleave/engine/explore/results"
-	"interleave/engine/explore/rollout"
 	"interleave/engine/report/checktable"
 )
 
@@ -54,7 +54,7 @@ func (t *storedTable) judgeRowOf(setup engine.Setup) storedRow {
 		return known.(storedRow)
 	}
 	judged := storedRow{objection: Objection{Kind: NotSearched}}
-	_ = engine.Contain(func() { // the Check page reports a panic
+	_ = engine.CatchPanic(func() { // the Check page reports a panic
 		if row, hasRow := findRow(t.check.Plan, setup); hasRow {
 			judged = t.judgeRow(row)
 			if judged.objection.Kind == AnotherRunFails {
@@ -70,7 +70,7 @@ func (t *storedTable) judgeRowOf(setup engine.Setup) storedRow {
 
 // withOwnSwitches returns a row whose setups also have the switches of a setup that are no versions. Such a switch may
 // prevent the row's counterexample, as writing the Merkle tree first does in HDDS-16810.
-func withOwnSwitches(row rollout.Row, setup engine.Setup) rollout.Row {
+func withOwnSwitches(row checkplan.Row, setup engine.Setup) checkplan.Row {
 	row.Setups = slices.Clone(row.Setups)
 	for _, sw := range setup.Scenario().Switches {
 		if sw.Version || setup.Is(sw.Key, sw.Choices[0].Key) {
@@ -111,7 +111,7 @@ func (t *storedTable) passesDeclaredSetup(setup engine.Setup) bool {
 
 // passesStoredSearch reports whether a complete search of this very setup is stored, and has found nothing.
 func (t *storedTable) passesStoredSearch(setup engine.Setup) bool {
-	return t.check.Judge(rollout.Row{Setups: []engine.Setup{setup}}, t.findResult).Passes()
+	return t.check.Judge(checkplan.Row{Setups: []engine.Setup{setup}}, t.findResult).Passes()
 }
 
 // provesSafe is like passesStoredSearch, but trusts only results of today's model.
@@ -131,7 +131,7 @@ func (t *storedTable) provesSafe(setup engine.Setup) bool {
 
 // findRow returns the row with the versions of a setup. If the settings add a node, a fix on all nodes still matches
 // the row of that fix.
-func findRow(plan rollout.Plan, setup engine.Setup) (rollout.Row, bool) {
+func findRow(plan checkplan.Plan, setup engine.Setup) (checkplan.Row, bool) {
 	if row, ok := plan.RowOf(setup); ok {
 		return row, true
 	}
@@ -144,18 +144,18 @@ func findRow(plan rollout.Plan, setup engine.Setup) (rollout.Row, bool) {
 		differs := func(sw engine.Switch) bool { return sw.Version && setup.Get(sw.Key) != other.Get(sw.Key) }
 		return !slices.ContainsFunc(setup.Scenario().Switches, differs)
 	}
-	for _, upgrade := range append([]rollout.Upgrade{plan.Patch()}, plan.Candidates...) {
+	for _, upgrade := range append([]checkplan.Upgrade{plan.Patch()}, plan.Candidates...) {
 		for _, row := range upgrade.Partial() {
 			if slices.ContainsFunc(row.Setups, hasSameVersions) {
 				return row, true
 			}
 		}
 	}
-	return rollout.Row{}, false
+	return checkplan.Row{}, false
 }
 
 // judgeRow reads the stored results of a row as Check does.
-func (t *storedTable) judgeRow(row rollout.Row) storedRow {
+func (t *storedTable) judgeRow(row checkplan.Row) storedRow {
 	cell := t.check.Judge(row, t.findResult)
 	judged := storedRow{setups: row.Setups}
 	for _, f := range slices.Backward(cell.Failures) { // the last is the most serious
@@ -187,6 +187,6 @@ func (t *storedTable) findResult(setup engine.Setup) (explore.Result, bool) {
 
 // passesWithPatch reports whether the events of an address, and their tail, have no failure with the patch on all nodes.
 func (t *storedTable) passesWithPatch(at address.Address) bool {
-	patched := analysis.Analyze(t.check.Replayer(), at).UnderRole(engine.SetupPatched)
-	return patched != nil && patched.Extended.Marks.Failure < 0
+	patched := analysis.Analyze(t.check.Replayer(), at).WithRole(engine.SetupPatched)
+	return patched != nil && patched.Extended.Landmarks.Failure < 0
 }

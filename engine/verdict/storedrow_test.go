@@ -19,7 +19,7 @@ func TestRowThatFailsLikeThePatch(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		run := analysis.Analyze(nil, address.Of(s, setup, events)).UnderRole(engine.SetupPatched)
+		run := analysis.Analyze(nil, address.Of(s, setup, events)).WithRole(engine.SetupPatched)
 		if got := storedTableOf(s).objectionTo(run); got.Kind != FailsOnCheck {
 			t.Errorf("%s, the row has the objection %d, want FailsOnCheck", name, got.Kind)
 		}

@@ -12,7 +12,7 @@ import (
 // a search of each, so the box may be pending. It searches only if Check has passed the versions, and their ✓ depends on
 // nothing but a search of their setup, which all steps of all runs share.
 func (v *Verdict) EndingUnder(setup engine.Setup) Box {
-	run := v.run.Under(setup)
+	run := v.run.WithSetup(setup)
 	unsearched := OfEnding(run.WithoutOutlooks())
 	box := unsearched.Own()
 	if box.Objection.Kind != SearchPending || unsearched.patchEndsBadly() {
@@ -33,9 +33,9 @@ func (v *Verdict) withObjection(b Box) Box {
 	table := storedTableOf(b.Setup.Scenario())
 	if b.Conclusion.Kind == analysis.RunAvoidsBug && v.patchEndsBadly() && !table.provesSafe(b.Setup) {
 		// The ✓ would claim more than the patch achieves, so no interleaving from here may fail.
-		outlook := b.Of.Outlook()
+		outlook := b.Result.Outlook()
 		if outlook != nil && outlook.IsPending {
-			b.Ending = b.Of.Extended.Ending(nil)
+			b.Ending = b.Result.Extended.Ending(nil)
 			b.Objection.Kind = SearchPending
 			if onCheck := table.judgeRowOf(b.Setup).objection; onCheck.Kind == AnotherRunFails {
 				b.Objection = onCheck // whatever the search finds
@@ -43,14 +43,14 @@ func (v *Verdict) withObjection(b Box) Box {
 			return b
 		}
 		if outlook != nil && outlook.Failure == analysis.FailurePossible {
-			b.Ending = b.Of.Extended.Ending(nil)
+			b.Ending = b.Result.Extended.Ending(nil)
 		}
 	}
 
 	var objection Objection
 	if looksLikeCure(b, v.Versions[unpatchedBox]) {
-		objection = table.objectionTo(b.Of)
-		if objection.Kind == FailsInSettings && table.closesFailure(b.Setup, v.Versions[patchedBox].Of) {
+		objection = table.objectionTo(b.Result)
+		if objection.Kind == FailsInSettings && table.closesFailure(b.Setup, v.Versions[patchedBox].Result) {
 			objection = Objection{} // like the patch, it need not close every other gap
 		}
 	} else if b.showsCure() && IsPartialUpgrade(b.Setup) {
@@ -63,7 +63,7 @@ func (v *Verdict) withObjection(b Box) Box {
 }
 
 func (v *Verdict) patchEndsBadly() bool {
-	patched := v.Versions[patchedBox].Of
+	patched := v.Versions[patchedBox].Result
 	return patched != nil && patched.Extended.EndsBadly()
 }
 
@@ -94,7 +94,7 @@ func looksLikeCure(b Box, unpatched analysis.VersionResult) bool {
 
 // objectionTo returns the objection to the versions of a run, whatever its events are.
 func (t *storedTable) objectionTo(run *analysis.Result) Objection {
-	setup := run.At.Setup
+	setup := run.Address.Setup
 	row := t.judgeRowOf(setup)
 	here := t.searchSetup(run)
 	if here.Kind == SearchPending && row.objection.Kind == AnotherRunFails {
@@ -126,7 +126,7 @@ func (t *storedTable) objectionTo(run *analysis.Result) Objection {
 
 // searchSetup searches a run's setup from its initial state. It ignores failures that are not the report's bug.
 func (t *storedTable) searchSetup(run *analysis.Result) Objection {
-	if t.provesSafe(run.At.Setup) {
+	if t.provesSafe(run.Address.Setup) {
 		return Objection{}
 	}
 	box, fails := run.FailingOrder()
@@ -154,7 +154,7 @@ func (t *storedTable) searchRow(run *analysis.Result, row storedRow) Objection {
 		if t.check.Assumptions[i] != "" {
 			continue
 		}
-		objection := t.searchSetup(run.Under(setup))
+		objection := t.searchSetup(run.WithSetup(setup))
 		switch objection.Kind {
 		case AnotherRunFails:
 			objection.Settings = t.check.Cases[i]

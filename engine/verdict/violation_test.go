@@ -17,18 +17,18 @@ import (
 func TestViolatedPropertyGetsNoTick(t *testing.T) {
 	withheld := 0
 	for _, s := range withCurrentResults() {
-		source := analysis.DecidingEnds()
+		backend := analysis.DecidingEnds()
 		searchesLeft := 2
 		for _, c := range presetsWithZeroBounds(t, s) {
 			setup := c.Setup
-			for _, events := range withRandomRun(source.Replay(setup, c.Schedule), c.Schedule) {
-				at := address.Of(s, setup, events).At(len(events))
-				run := analysis.Analyze(source, at)
-				if run.Run().Status() != analysis.Violated || run.Extended.Marks.Failure >= 0 {
+			for _, events := range withRandomRun(backend.Replay(setup, c.Schedule), c.Schedule) {
+				at := address.Of(s, setup, events).AtStep(len(events))
+				run := analysis.Analyze(backend, at)
+				if run.Run().Status() != analysis.Violated || run.Extended.Landmarks.Failure >= 0 {
 					continue
 				}
 				withheld += checkTicks(t, verdict.OfEnding(run))
-				if run.Extended.End == analysis.Well && searchesLeft > 0 {
+				if run.Extended.End == analysis.OK && searchesLeft > 0 {
 					searchesLeft--
 					withheld += checkTicks(t, verdict.Of(analysis.Analyze(nil, at)))
 				}
@@ -44,11 +44,11 @@ func TestViolatedPropertyGetsNoTick(t *testing.T) {
 // preset keeps its ✓ at its last step.
 func TestPresetKeepsItsVerdictThroughItsTail(t *testing.T) {
 	for _, s := range withCurrentResults() {
-		source := analysis.DecidingEnds()
+		backend := analysis.DecidingEnds()
 		for _, preset := range s.Presets {
 			at := parse(t, []*engine.Scenario{s}, s.ID+"?p="+preset.Name)
-			run := analysis.Analyze(source, at)
-			atEnd := verdict.OfEnding(analysis.Analyze(source, run.Extended.StepInto(at, address.MaxEvents)))
+			run := analysis.Analyze(backend, at)
+			atEnd := verdict.OfEnding(analysis.Analyze(backend, run.Extended.AddressAt(at, address.MaxEvents)))
 			checkTicks(t, atEnd)
 			if got := atEnd.Own().Kind; verdict.OfEnding(run).Own().Kind == verdict.Safe && got != verdict.Safe {
 				t.Errorf("%s is safe, but %q at the end of its tail", at, got)
@@ -61,11 +61,11 @@ func TestPresetKeepsItsVerdictThroughItsTail(t *testing.T) {
 func checkTicks(t *testing.T, v *verdict.Verdict) (withheld int) {
 	t.Helper()
 	for _, box := range v.Boxes {
-		if box.Of.Run().Status() != analysis.Violated {
+		if box.Result.Run().Status() != analysis.Violated {
 			continue
 		}
 		if box.Kind == verdict.Safe || box.Sign == analysis.Good {
-			t.Errorf("%s violates a required property, but its box is %q %s", box.Of.At, box.Kind, box.Sign)
+			t.Errorf("%s violates a required property, but its box is %q %s", box.Result.Address, box.Kind, box.Sign)
 		}
 		if box.Conclusion.EndsWell {
 			withheld++

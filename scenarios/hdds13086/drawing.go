@@ -95,7 +95,7 @@ func peerNode(s *state, i int, c scene.Context) scene.Node {
 		asked.Flag = scene.Harm.If(isPeerPropertyViolated(c))
 	case s.listedPeers[i]:
 		asked.Text = "not yet"
-		asked.Look = scene.Held
+		asked.Look = scene.Blocked
 	}
 	question := scene.ValuePlace("Asked by d1", asked)
 	question.Essential = true

@@ -180,7 +180,7 @@ func (s omScene) indexPlaces() []scene.Place {
 		taken.From = applied.ID
 		taken.Text = indexText(o.Read)
 		taken.Sub = "was read"
-		taken.Look = scene.Held
+		taken.Look = scene.Blocked
 	}
 	stored := scene.Item{ID: s.d.ID("index", indexText(o.Index)), From: s.d.ID("index", "read"), Text: indexText(o.Index), Sub: "in RocksDB",
 		Look: scene.Disk, Flag: s.indexFlag(), Cells: s.d.Cells("index")}

@@ -33,7 +33,7 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 		if node.Size == scene.Regular && node.Condition == scene.Running {
 			drawn["applied"] = node.Place("Applied index").Items[0].Text
 		}
-		if taken := node.Place("Ratis snapshot").Items; len(taken) > 0 && taken[0].Look == scene.Held {
+		if taken := node.Place("Ratis snapshot").Items; len(taken) > 0 && taken[0].Look == scene.Blocked {
 			drawn["snapshot"] = taken[0].Text
 		}
 		rows := node.Place("RocksDB").Items
@@ -63,7 +63,7 @@ func replay(t *testing.T, preset string) engine.Trace {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return engine.Replay(setup.Machine(), schedule).Ended()
+	return engine.Replay(setup.Machine(), schedule).Finalized()
 }
 
 func TestFailureAndCause(t *testing.T) {

@@ -53,8 +53,8 @@ func TestDropsEverything(t *testing.T) {
 			}
 			return all
 		})
-		if a, ok := r.Answer(c.property); !ok || a.Verdict != engine.Broken {
-			t.Errorf("%s: %s is %s, want %s", c.setup, c.property, a.Verdict, engine.Broken)
+		if a, ok := r.Answer(c.property); !ok || a.Verdict != engine.Violated {
+			t.Errorf("%s: %s is %s, want %s", c.setup, c.property, a.Verdict, engine.Violated)
 		}
 	}
 }

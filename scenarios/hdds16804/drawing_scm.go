@@ -76,8 +76,8 @@ var fateWords = [...]struct {
 }{
 	fateOnItsWay:  {"on its way", scene.Plain},
 	fateArrived:   {"arrived", scene.Plain},
-	fateKept:      {"kept", scene.Held},
-	fateQueued:    {"queued", scene.Held},
+	fateKept:      {"kept", scene.Blocked},
+	fateQueued:    {"queued", scene.Blocked},
 	fateRunning:   {"running", scene.Memory},
 	fateDone:      {"done", scene.Disk},
 	fateDropping:  {droppedWord, scene.Deleted},

@@ -97,7 +97,7 @@ func checkDrops(t *testing.T, at address.Address) (told dropLedger) {
 			err = told.compare(drawing)
 		}
 		if err != nil {
-			t.Errorf("checking the dropped commands at %s: %v", at.At(n), err)
+			t.Errorf("checking the dropped commands at %s: %v", at.AtStep(n), err)
 			break
 		}
 	}
@@ -117,28 +117,28 @@ func TestChaptersDrawWhatTheyDrop(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var parts []walkthrough.Part
+	var narrateds []walkthrough.NarratedState
 	for _, c := range w.Chapters {
-		parts = append(parts, c.First(), c.Shown)
+		narrateds = append(narrateds, c.First(), c.Shown)
 		if c.Versus != nil {
-			parts = append(parts, c.Versus.Other)
+			narrateds = append(narrateds, c.Versus.Other)
 		}
 		if c.Experiment != nil {
 			for _, trial := range c.Experiment.Trials {
-				parts = append(parts, trial.Part)
+				narrateds = append(narrateds, trial.NarratedState)
 			}
 		}
 		if c.Move != nil {
 			for _, detour := range c.Move.Detours {
-				parts = append(parts, detour.Part)
+				narrateds = append(narrateds, detour.NarratedState)
 			}
 		}
 	}
 	checked := map[string]bool{}
-	for _, part := range parts {
-		if run := part.At.At(0).String(); !checked[run] { // several chapters show one run
+	for _, narrated := range narrateds {
+		if run := narrated.Address.AtStep(0).String(); !checked[run] { // several chapters show one run
 			checked[run] = true
-			checkDrops(t, part.At)
+			checkDrops(t, narrated.Address)
 		}
 	}
 }
@@ -164,7 +164,7 @@ func crowdedRun(s *engine.Scenario, random *rand.Rand) address.Address {
 		}
 		actions = slices.Compact(actions)
 		action := actions[random.IntN(len(actions))]
-		can = slices.DeleteFunc(can, func(c engine.Choice) bool { return c.Event.Action != action })
+		can = slices.DeleteFunc(can, func(c engine.CandidateEvent) bool { return c.Event.Action != action })
 		events = append(events, can[random.IntN(len(can))].Event.Event)
 		run = run.Further(events[run.Len():])
 	}

@@ -108,7 +108,7 @@ func sceneAt(t *testing.T, preset string, step int) scene.Scene {
 	if step < 0 {
 		step += len(schedule) + 1
 	}
-	drawing, _ := engine.Replay(setup.Machine(), schedule).Ended().Scene(step)
+	drawing, _ := engine.Replay(setup.Machine(), schedule).Finalized().Scene(step)
 	return drawing
 }
 

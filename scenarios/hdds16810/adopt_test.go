@@ -11,7 +11,7 @@ import (
 // TestAdoptingIsSafeIfTheTreeIsWrittenFirst backs what answer.txt says about HDDS-16011.
 func TestAdoptingIsSafeIfTheTreeIsWrittenFirst(t *testing.T) {
 	for words, want := range map[string]engine.Outcome{
-		"adopt-any-b":                                  engine.Broken,
+		"adopt-any-b":                                  engine.Violated,
 		"adopt-any-b d*-raise=tree-first":              engine.Holds,
 		"adopt-any-b d*-raise=tree-first grain=fine-2": engine.Holds,
 		"adopt-any-stuck d*-raise=tree-first":          engine.Holds,

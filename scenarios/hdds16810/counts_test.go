@@ -18,7 +18,7 @@ import (
 func violated(r explore.Result) map[string]int {
 	all := map[string]int{}
 	for _, a := range r.Answers {
-		if a.Kind == engine.KindAlways && a.Verdict == engine.Broken {
+		if a.Kind == engine.KindAlways && a.Verdict == engine.Violated {
 			all[a.Name] = len(a.Schedule)
 		}
 	}

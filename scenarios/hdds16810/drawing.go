@@ -143,7 +143,7 @@ func (m *model) outlookSentence(s *state) string {
 func (m *model) firstHole(r *datanode.Replica) int8 {
 	gap := int8(-1)
 	for c := range m.layout.Chunks() {
-		switch listed := r.Chunks[c].Listed(); {
+		switch listed := r.Chunks[c].InMetadata(); {
 		case listed && gap >= 0:
 			return gap
 		case !listed && gap < 0:

@@ -114,7 +114,7 @@ func (m *model) chunkStrip(r *datanode.Replica) engine.Table {
 			cell.Slot = engine.SlotDone
 		case r.Chunks[c] == datanode.ChunkCorrupt:
 			cell.Slot = engine.SlotCorrupt
-		case r.Chunks[c].Listed() || c < claimed:
+		case r.Chunks[c].InMetadata() || c < claimed:
 			cell.Slot = engine.SlotHole
 		}
 		t.Cells = append(t.Cells, cell)

@@ -65,10 +65,10 @@ func (b *blame) flagBCSIDCoveringHole(i int8) {
 	c := b.context
 	trusted := r.State != datanode.Unhealthy && c.IsBroken("bcsid-good", "closed-complete", "source-complete")
 	for chunk := range r.Claimed(b.layout) {
-		hole := !r.Chunks[chunk].Listed() && c.IsBroken("bcsid-held", "no-read-of-hole")
+		hole := !r.Chunks[chunk].InMetadata() && c.IsBroken("bcsid-held", "no-read-of-hole")
 		if hole || trusted && r.Chunks[chunk] != datanode.ChunkGood {
 			f.chunks[chunk] = scene.Harm
-			if r.Chunks[chunk].Listed() {
+			if r.Chunks[chunk].InMetadata() {
 				f.damageIsMain = !c.IsBroken("bcsid-held")
 			} else {
 				f.bcsid = scene.Harm
@@ -107,7 +107,7 @@ func (b *blame) traceWhyBCSIDRose(i, hole int8) {
 		if b.blameCopiedBlock(i, round, raised.BCSID) {
 			return
 		}
-	case !round.served.Chunks[hole].Listed():
+	case !round.served.Chunks[hole].InMetadata():
 		f.origin = "taken over from " + peer
 		b.blameBCSID(round)
 	default:

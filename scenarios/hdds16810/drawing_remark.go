@@ -40,7 +40,7 @@ func (m *model) describeRepairs(t *datanode.Reconciliation, from *datanode.Repli
 		case t.Tree.Leaf(c) == "ok":
 		case isClean:
 			return fmt.Sprintf("got all that %s listed, but chunk %d was not listed", peer, datanode.ChunkNumber(c))
-		case from.Chunks[c].Listed():
+		case from.Chunks[c].InMetadata():
 			return fmt.Sprintf("did not get chunk %d from %s", datanode.ChunkNumber(c), peer)
 		}
 	}

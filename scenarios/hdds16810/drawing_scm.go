@@ -45,7 +45,7 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 		}
 		if sent := replicaNamesItem(known.closeSent, "scm/closing"); countTrue(known.closeSent[:]) > 0 {
 			closing.Items[0].Text = sent.Text + " sent"
-			closing.Items[0].Look = scene.Held
+			closing.Items[0].Look = scene.Blocked
 			closing.Items[0].Flag = closing.Items[0].Flag.If(stuck || m.anyIncomplete(s, known.closeSent))
 		}
 		if closed := m.closedIncomplete(s); c.IsBroken("closed-complete") && known.containerState != datanode.Closed && countTrue(closed[:]) > 0 {

@@ -278,7 +278,7 @@ func (m *model) firstClaimedChunkNotIntact(r *datanode.Replica) int8 {
 // firstUnlistedChunk returns the first chunk of a block that a replica never got.
 func firstUnlistedChunk(r *datanode.Replica, block int8) int8 {
 	for c := block * datanode.ChunksPerBlock; c < (block+1)*datanode.ChunksPerBlock; c++ {
-		if !r.Chunks[c].Listed() {
+		if !r.Chunks[c].InMetadata() {
 			return c
 		}
 	}

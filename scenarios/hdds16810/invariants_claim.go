@@ -58,7 +58,7 @@ func (n narrator) claimOf(at engine.Moment) claim {
 		if n.layout.Commit(c.chunk) == 0 {
 			c.kind = byCommitZero
 		}
-	case r.Chunks[c.chunk].Listed():
+	case r.Chunks[c.chunk].InMetadata():
 		if r.State != datanode.Unhealthy {
 			c.kind = byDamage
 		}
@@ -141,7 +141,7 @@ func (n narrator) raiseKind(r peerRound, chunk int8) claimKind {
 			return byPeerBlock
 		}
 		return unknownClaim
-	case !state.Listed():
+	case !state.InMetadata():
 		return byPeerClaim
 	case state != datanode.ChunkGood:
 		return byOmission

@@ -12,13 +12,13 @@ import (
 // isRestored reports whether no property is violated any more, and no new damage remains. The properties alone are
 // not enough: they exempt a replica once it is marked UNHEALTHY, but that mark repairs nothing.
 func (n narrator) isRestored(at engine.Moment) bool {
-	return !slices.ContainsFunc(at.Trace.Steps[at.Step].Verdicts, engine.PropertyStatus.Defect) && !n.hasNewDamage(stateAt(at, at.Step))
+	return !slices.ContainsFunc(at.Trace.Steps[at.Step].Properties, engine.PropertyStatus.IsRequiredViolation) && !n.hasNewDamage(stateAt(at, at.Step))
 }
 
 // hasNewDamage reports whether a chunk that some replica had intact at the start is now lost, or
 // damaged where it was not.
 func (n narrator) hasNewDamage(s *state) bool {
-	isDamaged := func(c datanode.Chunk) bool { return c.Listed() && c != datanode.ChunkGood }
+	isDamaged := func(c datanode.Chunk) bool { return c.InMetadata() && c != datanode.ChunkGood }
 	for c := range n.layout.Chunks() {
 		if !n.isIntactSomewhere(&n.init, c) {
 			continue
@@ -76,7 +76,7 @@ func (n narrator) isOtherProblem(at engine.Moment) bool {
 // lostChunk returns the first chunk that is damaged on some replica and intact on none, or -1.
 func (n narrator) lostChunk(s *state) int8 {
 	for c := range n.layout.Chunks() {
-		if !n.isIntactSomewhere(s, c) && slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool { return d.replica.Chunks[c].Listed() }) {
+		if !n.isIntactSomewhere(s, c) && slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool { return d.replica.Chunks[c].InMetadata() }) {
 			return c
 		}
 	}

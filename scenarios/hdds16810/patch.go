@@ -156,7 +156,7 @@ func (m *model) lacksChunkUpTo(own *datanode.Replica, bcsid int8) bool {
 	for commits := range m.layout.Commits() + 1 {
 		if whole := datanode.Prefix(m.layout, commits, own.State, own.Origin); whole.BCSID <= bcsid {
 			for i, chunk := range whole.Chunks {
-				if chunk.Listed() && !own.Chunks[i].Listed() {
+				if chunk.InMetadata() && !own.Chunks[i].InMetadata() {
 					return true
 				}
 			}

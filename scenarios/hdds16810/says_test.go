@@ -23,8 +23,8 @@ func TestRaiseIsSaidTruly(t *testing.T) {
 	} {
 		run := replay(t, c.preset)
 		cell, _ := run.View(c.step).Cell("d3/task/raise")
-		if next := run.Words(c.step + 1).Sentence; cell.Said() != c.cell || next != c.sentence {
-			t.Errorf("%s at %d: the cell says %q and the next event %q, want %q and %q", c.preset, c.step, cell.Said(), next, c.cell, c.sentence)
+		if next := run.Words(c.step + 1).Sentence; cell.DisplayText() != c.cell || next != c.sentence {
+			t.Errorf("%s at %d: the cell says %q and the next event %q, want %q and %q", c.preset, c.step, cell.DisplayText(), next, c.cell, c.sentence)
 		}
 	}
 }
@@ -51,8 +51,8 @@ func TestTitlesSayAllThatPropertiesRequire(t *testing.T) {
 		t.Fatal(err)
 	}
 	schedule, _ := s.Schedule("st1-2-3.st2-1-3.st3-1-2.f1-2.f1-3.f2-1.rp2-1-0.rp2-1-1.ra2.sc1.fr3-1-i.f3-2.wt2.f2-3.sc2.sc3")
-	run := engine.Replay(setup.Machine(), schedule).Ended()
-	violated := run.Broken(run.Len())
+	run := engine.Replay(setup.Machine(), schedule).Finalized()
+	violated := run.Violations(run.Len())
 	if len(violated) != 3 {
 		t.Fatalf("%d properties are violated, want the three about the end", len(violated))
 	}
@@ -61,8 +61,8 @@ func TestTitlesSayAllThatPropertiesRequire(t *testing.T) {
 			t.Errorf("%q is violated only because %s", v.Title, v.Reason)
 		}
 	}
-	if cell, _ := run.View(run.Len()).Cell(violated[0].Cells[0]); cell.Said() != "missing" {
-		t.Errorf("the chunk that d3 never gets is %q, want missing", cell.Said())
+	if cell, _ := run.View(run.Len()).Cell(violated[0].Cells[0]); cell.DisplayText() != "missing" {
+		t.Errorf("the chunk that d3 never gets is %q, want missing", cell.DisplayText())
 	}
 }
 

@@ -69,7 +69,7 @@ func replay(t *testing.T, preset string) engine.Trace {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return engine.Replay(setup.Machine(), schedule).Ended()
+	return engine.Replay(setup.Machine(), schedule).Finalized()
 }
 
 func TestSceneMarksFailure(t *testing.T) {
@@ -178,7 +178,7 @@ func TestSceneDrawsLostCall(t *testing.T) {
 			t.Errorf("step %d has the arrows %v, want %v", step, drawing.Arrows, want)
 		}
 	}
-	if messages := run.Passages(3); len(messages) > 0 {
+	if messages := run.MessageEvents(3); len(messages) > 0 {
 		t.Errorf("the lost call has the messages %v, want none", messages)
 	}
 }

@@ -114,7 +114,7 @@ func (m *model) findWhyBCSIDStays(i int8, d *node) string {
 // lacksChunkOf reports whether a peer lists a chunk that a replica does not, even if it is corrupt there.
 func lacksChunkOf(own, peer *datanode.Replica) bool {
 	for i, chunk := range peer.Chunks {
-		if chunk.Listed() && !own.Chunks[i].Listed() {
+		if chunk.InMetadata() && !own.Chunks[i].InMetadata() {
 			return true
 		}
 	}
@@ -138,7 +138,7 @@ func repairKeyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		return key
 	}
 	for chunk := block * datanode.ChunksPerBlock; chunk < (block+1)*datanode.ChunksPerBlock; chunk++ {
-		if theirs.Chunks[chunk].Listed() && is.Chunks[chunk] != datanode.ChunkGood {
+		if theirs.Chunks[chunk].InMetadata() && is.Chunks[chunk] != datanode.ChunkGood {
 			key.Name = fmt.Sprint("Misses chunk ", chunk+1)
 			key.Subject = nodeName(own) + "/chunk/" + datanode.ChunkName(chunk)
 			key.DecidedBy = nodeName(peer) + "/chunk/" + datanode.ChunkName(chunk)

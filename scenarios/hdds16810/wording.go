@@ -147,7 +147,7 @@ func saysPutBlock(s *state, at engine.At) engine.Words {
 	peer := nodeName(at[1])
 	block := blockArgs[at[2]].Title
 	chunks := s.nodes[at[0]].replica.Chunks[at[2]*datanode.ChunksPerBlock:][:datanode.ChunksPerBlock]
-	if !slices.ContainsFunc(chunks, datanode.Chunk.Listed) {
+	if !slices.ContainsFunc(chunks, datanode.Chunk.InMetadata) {
 		return engine.Words{Sentence: fmt.Sprintf("%s gives up %s: it got no chunk from %s", name, block, peer), Brief: "give up " + block}
 	}
 	return engine.Words{Sentence: fmt.Sprintf("%s stores the metadata of %s, pulled from %s", name, block, peer), Brief: "store " + block}

@@ -35,7 +35,7 @@ func (n narrator) claimHeadline(at engine.Moment) string {
 	if n.claimOf(at).kind == byDamage {
 		return nodeName(i) + " claims a chunk that a disk fault has damaged"
 	}
-	if r.Chunks[c].Listed() {
+	if r.Chunks[c].InMetadata() {
 		return fmt.Sprintf("%s counts as healthy, but its chunk %d is damaged", nodeName(i), datanode.ChunkNumber(c))
 	}
 	// This clause also describes the end of the run. So it leaves out any number that changes before then.
@@ -107,7 +107,7 @@ func (n narrator) heldAtClaim(at engine.Moment) string {
 func (n narrator) claimEffect(at engine.Moment) string {
 	i, c := n.blamedChunk(at)
 	r := &stateAt(at, at.Harm).nodes[i].replica
-	if r.Chunks[c].Listed() {
+	if r.Chunks[c].InMetadata() {
 		return fmt.Sprintf("%s claims chunk %d, which is damaged.", nodeName(i), datanode.ChunkNumber(c)) +
 			kit.Only(!n.isIntactSomewhere(stateAt(at, at.Harm), c), " No replica has it intact, so a scan can only mark the replica UNHEALTHY.")
 	}

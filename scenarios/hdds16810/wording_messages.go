@@ -24,7 +24,7 @@ func messageLabel(t engine.Transition[state], message engine.Message) string {
 	}
 	if t.Action == "repair" {
 		last := (t.At[2]+1)*datanode.ChunksPerBlock - 1
-		if t.Before.nodes[t.At[1]].replica.Chunks[last].Listed() && n.replica.Chunks[last] != datanode.ChunkGood {
+		if t.Before.nodes[t.At[1]].replica.Chunks[last].InMetadata() && n.replica.Chunks[last] != datanode.ChunkGood {
 			return fmt.Sprint(message.Text, ", but not ", datanode.ChunkNumber(last))
 		}
 	}

@@ -37,7 +37,7 @@ func TestCauseHasTheBCSIDOfTheAnswer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	result := analysis.Analyze(analysis.Replaying(), at)
+	result := analysis.Analyze(analysis.ReplayOnly(), at)
 	if why := result.Summarize(result.Extended.Trace.Len()).Why; !strings.Contains(why, "had reported only BCSID 0") {
 		t.Errorf("the cause is %q, want it to contain \"had reported only BCSID 0\"", why)
 	}

@@ -66,15 +66,15 @@ func TestLargeAbstractionFollows(t *testing.T) {
 func TestLargeAbstractionHasTheBug(t *testing.T) {
 	r := explore.Search(t.Context(), engine.Compile(boundedModel(t, nonePatched, 5).abstractModel()), explore.Options{})
 	for _, name := range []string{"provider-mirrors-peers", "no-unhandled-error", "catch-up"} {
-		if a, _ := r.Answer(name); a.Verdict != engine.Broken {
-			t.Errorf("unpatched, %s is %s, want %s", name, a.Verdict, engine.Broken)
+		if a, _ := r.Answer(name); a.Verdict != engine.Violated {
+			t.Errorf("unpatched, %s is %s, want %s", name, a.Verdict, engine.Violated)
 		}
 	}
 }
 
 // No proof with overlap=on can be stored, because the assumptions of the argument fail there.
 func TestAbstractionRefusesOverlap(t *testing.T) {
-	for words, want := range map[string]engine.Outcome{allPatched: engine.Holds, allPatched + " overlap=on": engine.Broken} {
+	for words, want := range map[string]engine.Outcome{allPatched: engine.Holds, allPatched + " overlap=on": engine.Violated} {
 		r := explore.Search(t.Context(), engine.Compile(boundedModel(t, words, 4).abstractModel()), explore.Options{})
 		if a, _ := r.Answer("abstraction-applies"); a.Verdict != want {
 			t.Errorf("%s: abstraction-applies is %s, want %s", words, a.Verdict, want)

@@ -52,7 +52,7 @@ func (m *model) drawClient(s *state, c scene.Context) scene.Node {
 	}
 	waiting := scene.Item{Text: formatWriteRange(acknowledged+1, sent), Cells: cells}
 	if sent > acknowledged {
-		waiting.Look = scene.Held
+		waiting.Look = scene.Blocked
 		waiting.Flag = scene.Harm.If(c.IsBroken("one-failure-tolerated"))
 	}
 	places := []scene.Place{

@@ -15,12 +15,12 @@ import (
 // TestLargeElectionDuringBootstrap lets om1 lose the lead before it has committed the entry that adds om2. It then
 // creates its snapshot provider as a follower, so the patch works as in any other run.
 func TestLargeElectionDuringBootstrap(t *testing.T) {
-	for name, want := range map[string]engine.Outcome{"shipped": engine.Broken, "patched": engine.Holds} {
+	for name, want := range map[string]engine.Outcome{"shipped": engine.Violated, "patched": engine.Holds} {
 		setup, _ := Scenario().Named(name)
 		m := newModel(setup)
 		result := explore.Search(t.Context(), withOverlaps(m, "elect"), explore.Options{})
 		t.Logf("%s: %d states", name, result.States)
-		if a, _ := result.Answer("deposed-early"); !a.Found() {
+		if a, _ := result.Answer("deposed-early"); !a.HasSchedule() {
 			t.Errorf("%s: om1 never loses the lead that early", name)
 		}
 		for _, property := range []string{"provider-mirrors-peers", "no-unhandled-error", "catch-up"} {
@@ -34,7 +34,7 @@ func TestLargeElectionDuringBootstrap(t *testing.T) {
 // TestLargeInstallDuringBootstrap lets writes and snapshots overlap a bootstrap, too. A patched OM can
 // then fail an install, but it still catches up, because each notification updates its peers.
 func TestLargeInstallDuringBootstrap(t *testing.T) {
-	for name, want := range map[string]engine.Outcome{"shipped": engine.Broken, "patched": engine.Holds} {
+	for name, want := range map[string]engine.Outcome{"shipped": engine.Violated, "patched": engine.Holds} {
 		result := explore.Search(t.Context(), withOverlappingInstalls(name), explore.Options{})
 		t.Logf("%s: %d states", name, result.States)
 		if a, _ := result.Answer("catch-up"); a.Verdict != want {

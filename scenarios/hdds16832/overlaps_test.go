@@ -12,7 +12,7 @@ import (
 )
 
 // searchOverlap searches a setup with overlap=on for one invariant. edit may change the actions first.
-func searchOverlap(t *testing.T, words string, edit func([]action), invariant func(*model, *state) engine.Reason) explore.Answer {
+func searchOverlap(t *testing.T, words string, edit func([]action), invariant func(*model, *state) engine.Reason) explore.PropertyResult {
 	t.Helper()
 	m := newModel(abstractiontest.Setup(t, Scenario(), words+" overlap=on"))
 	actions := m.withWording(m.actions())
@@ -42,7 +42,7 @@ func TestOnlyOldConfigurationThrowsWithPatch(t *testing.T) {
 		}
 		return engine.Reason{}
 	}
-	for words, want := range map[string]engine.Outcome{"shipped": engine.Broken, "patched": engine.Holds} {
+	for words, want := range map[string]engine.Outcome{"shipped": engine.Violated, "patched": engine.Holds} {
 		if a := searchOverlap(t, words, func([]action) {}, knowsSourceUnlessDropped); a.Verdict != want {
 			t.Errorf("%s: the invariant is %s after %s, want %s", words, a.Verdict, Scenario().Codes(a.Schedule), want)
 		}
@@ -51,7 +51,7 @@ func TestOnlyOldConfigurationThrowsWithPatch(t *testing.T) {
 
 // The condition of that row names only the log purge. The exception needs no election during the bootstrap.
 func TestExceptionNeedsOverlappingSnapshot(t *testing.T) {
-	for waiting, want := range map[string]engine.Outcome{"elect": engine.Broken, "snapshot": engine.Holds} {
+	for waiting, want := range map[string]engine.Outcome{"elect": engine.Violated, "snapshot": engine.Holds} {
 		makeWait := func(actions []action) {
 			a := &actions[slices.IndexFunc(actions, func(a action) bool { return a.Name == waiting })]
 			blocks := a.Unless

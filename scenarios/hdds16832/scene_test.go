@@ -70,7 +70,7 @@ func replayPreset(t *testing.T, name string) engine.Trace {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return engine.Replay(setup.Machine(), schedule).Ended()
+	return engine.Replay(setup.Machine(), schedule).Finalized()
 }
 
 func TestSceneMarksFailureAndCause(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 // it and with crashes, a write hangs only behind the known limit: an OM waits for a notification that
 // the leader has no reason to send.
 func TestLargeOnlyWaitingStopsCommits(t *testing.T) {
-	for name, want := range map[string]engine.Outcome{"shipped-crash": engine.Broken, "add-always-crash": engine.Holds} {
+	for name, want := range map[string]engine.Outcome{"shipped-crash": engine.Violated, "add-always-crash": engine.Holds} {
 		setup, _ := Scenario().Named(name)
 		m := newModel(setup)
 		hangsOtherwise := func(s *state) engine.Reason {

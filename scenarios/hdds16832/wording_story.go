@@ -65,7 +65,7 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 
 // endsWithoutCommits reports whether the two OMs that are up never commit their next entry.
 func endsWithoutCommits(t engine.Trace) bool {
-	return slices.ContainsFunc(t.Broken(t.Len()), func(v engine.PropertyStatus) bool { return v.Property == "one-failure-tolerated" })
+	return slices.ContainsFunc(t.Violations(t.Len()), func(v engine.PropertyStatus) bool { return v.Property == "one-failure-tolerated" })
 }
 
 // handlesDroppedSource reports whether some OM handles the error of an install from a leader that it has removed.

@@ -28,7 +28,7 @@ func TestOutcomeNamesHalt(t *testing.T) {
 	for preset, want := range map[string]string{"pending-write": "nothing commits", "all-up": "install fails"} {
 		setup, schedule, _ := s.Preset(preset)
 		f := analysis.Extend(nil, setup, schedule)
-		at := engine.Moment{Trace: f.Trace, Step: f.Marks.Failure, Harm: f.Marks.Failure, Rule: "no-unhandled-error", Acts: -1}
+		at := engine.Moment{Trace: f.Trace, Step: f.Landmarks.Failure, Harm: f.Landmarks.Failure, Rule: "no-unhandled-error", Acts: -1}
 		if got := s.Ending(setup).Synopsis(at).Outcome; got != want {
 			t.Errorf("%s: %q, want %q", preset, got, want)
 		}

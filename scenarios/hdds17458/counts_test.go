@@ -23,7 +23,7 @@ func reach(m engine.Machine, may func(engine.EventInfo) bool) (states int, short
 		at := queue[0]
 		queue = queue[1:]
 		for _, v := range m.Check(at.state) {
-			if _, known := shortest[v.Property]; v.Outcome == engine.Broken && !known {
+			if _, known := shortest[v.Property]; v.Result == engine.Violated && !known {
 				shortest[v.Property] = at.depth
 			}
 		}
@@ -85,7 +85,7 @@ func TestNoEviction(t *testing.T) {
 		}
 	}
 	for n := range trace.Steps {
-		for _, v := range trace.Broken(n) {
+		for _, v := range trace.Violations(n) {
 			if v.Property == "agreement" {
 				t.Errorf("the report's schedule without om1's evict events violates agreement at step %d", n)
 			}

@@ -33,7 +33,7 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 		cellValues := map[scene.Look]string{
 			scene.Flushed: "flushed",
 			scene.Applied: "applied",
-			scene.Held:    "waiting",
+			scene.Blocked: "waiting",
 			scene.Plain:   "-",
 			scene.Absent:  "-",
 		}
@@ -71,7 +71,7 @@ func checkRowOrResponse(view engine.View, place string, item scene.Item) error {
 	case strings.HasPrefix(cell.Value, "marker"):
 		look = scene.Deleted
 	case cell.Value == "WAITING":
-		look = scene.Held
+		look = scene.Blocked
 	case place == "Table cache":
 		look = scene.Memory
 	case place == "RocksDB":
@@ -102,7 +102,7 @@ func replay(t *testing.T, preset string) engine.Trace {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return engine.Replay(setup.Machine(), schedule).Ended()
+	return engine.Replay(setup.Machine(), schedule).Finalized()
 }
 
 func TestFailureAndCause(t *testing.T) {

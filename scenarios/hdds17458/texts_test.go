@@ -53,7 +53,7 @@ func TestChaptersNameTheirRejectedFix(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	chapters := map[string]walkthrough.Part{}
+	chapters := map[string]walkthrough.NarratedState{}
 	for _, c := range w.Chapters {
 		chapters[c.Name] = c.First()
 	}
@@ -61,9 +61,9 @@ func TestChaptersNameTheirRejectedFix(t *testing.T) {
 		{"simple-fix", "cache-over-db", "trust the delete marker"},
 		{"half-fix", "skip-marker", "skip the delete marker"},
 	} {
-		part := chapters[tt.chapter]
-		if version := part.At.Setup.Get("om2"); version != tt.version || !strings.Contains(part.Text, tt.says) {
-			t.Errorf("%s shows %s and says %q, want %s and %q", tt.chapter, version, part.Text, tt.version, tt.says)
+		narrated := chapters[tt.chapter]
+		if version := narrated.Address.Setup.Get("om2"); version != tt.version || !strings.Contains(narrated.Text, tt.says) {
+			t.Errorf("%s shows %s and says %q, want %s and %q", tt.chapter, version, narrated.Text, tt.version, tt.says)
 		}
 	}
 }

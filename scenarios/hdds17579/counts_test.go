@@ -48,7 +48,7 @@ func (s *searched) cell(t *testing.T, words, property string) string {
 	switch {
 	case !there:
 		t.Fatalf("%s has no property %s", words, property)
-	case a.Verdict == engine.Broken:
+	case a.Verdict == engine.Violated:
 		return fmt.Sprint(len(a.Schedule))
 	case a.Verdict == engine.Holds:
 		return "T"

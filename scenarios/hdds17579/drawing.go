@@ -107,7 +107,7 @@ func (m *model) drawRead(s *state, c scene.Context) scene.Place {
 		item.Cells = append(item.Cells, "client/answer/"+writeName(w))
 	}
 	if r := &s.client.read; r.isOpen() || r.phase == rejected {
-		item.Look = scene.Held
+		item.Look = scene.Blocked
 	}
 	place := scene.Place{Title: "Read", Shape: scene.Value, Essential: true}
 	item.Text, place.Hint = m.readResult(s)

@@ -75,7 +75,7 @@ func (d omDrawing) drawRaftLog() scene.Place {
 		case i <= o.Level(d.log, true):
 			item.Look = scene.Applied
 		case isWrite:
-			item.Look = scene.Held // in the apply queue
+			item.Look = scene.Blocked // in the apply queue
 		}
 	}
 	mark := func(label, term string, through int8, cells ...string) scene.Mark {

@@ -57,7 +57,7 @@ func TestEarlyReadWasSentBeforeTheOK(t *testing.T) {
 			}
 			checked++
 			if write, _ := run.View(sent).Cell("client/write/" + number[:1]); write.Value == "OK" {
-				t.Errorf("%s shows \"sent before w%s\", but that OK came before step %d", at.At(step), number, sent)
+				t.Errorf("%s shows \"sent before w%s\", but that OK came before step %d", at.AtStep(step), number, sent)
 			}
 		}
 	}

@@ -76,7 +76,7 @@ func replayPreset(t *testing.T, name string) engine.Trace {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return engine.Replay(setup.Machine(), schedule).Ended()
+	return engine.Replay(setup.Machine(), schedule).Finalized()
 }
 
 func TestSceneMarksFailureAndCause(t *testing.T) {
@@ -123,7 +123,7 @@ func TestSceneMarksFailureAndCause(t *testing.T) {
 // TestQueueNamesItsWrite guards against an index that reads like a count: entry 2 is one write.
 func TestQueueNamesItsWrite(t *testing.T) {
 	drawing, _ := replayPreset(t, "report").Scene(9)
-	if queue := drawing.Node("om2").Place("Apply queue").Items; len(queue) != 1 || queue[0].Text != "w1" || queue[0].Look != scene.Held {
+	if queue := drawing.Node("om2").Place("Apply queue").Items; len(queue) != 1 || queue[0].Text != "w1" || queue[0].Look != scene.Blocked {
 		t.Errorf("the apply queue is %+v, want only w1, blocked", queue)
 	}
 }
@@ -165,7 +165,7 @@ func TestStaleReadNamesWrites(t *testing.T) {
 		"restart-scaled": "Stale read: om1 returns KEY_NOT_FOUND for the acknowledged writes w3 to w6",
 	} {
 		run := replayPreset(t, preset)
-		if got := run.Steps[run.Len()].Verdicts[0].Reason; got != want {
+		if got := run.Steps[run.Len()].Properties[0].Reason; got != want {
 			t.Errorf("%s: %q, want %q", preset, got, want)
 		}
 	}
@@ -194,7 +194,7 @@ func TestPatchedRunConverges(t *testing.T) {
 func TestRefusalStandsOut(t *testing.T) {
 	drawing, _ := replayPreset(t, "patched").Scene(23)
 	for _, item := range []scene.Item{drawing.Node("om2").Place("Leader status").Items[0], drawing.Node("client").Place("Read").Items[0]} {
-		if item.Look != scene.Held {
+		if item.Look != scene.Blocked {
 			t.Errorf("%s is not drawn as waiting", item.Text)
 		}
 	}

@@ -17,7 +17,7 @@ func TestStaleReadOnADeposedLeaderNamesItsWrite(t *testing.T) {
 		t.Fatal(err)
 	}
 	events, _ := s.Schedule("el2.r2-1.r2-3.c2.el1-3.r1-3.c1.cf1.cf1.w1.r1-3.c1.h1.a1.rd2-f.ix2.cf2.sv2")
-	verdicts := engine.Replay(setup.Machine(), events).Steps[len(events)].Verdicts
+	verdicts := engine.Replay(setup.Machine(), events).Steps[len(events)].Properties
 	i := slices.IndexFunc(verdicts, func(v engine.PropertyStatus) bool { return v.Property == "fresh-allow-follower" })
 	if got, want := verdicts[i].Reason, "the acknowledged write w1"; !strings.HasSuffix(got, want) {
 		t.Errorf("the finding is %q, want it to end with %q", got, want)

@@ -40,7 +40,7 @@ func withReportRun(s *engine.Scenario) (*engine.Scenario, error) {
 
 // findCounterexample returns the violation of a property, or why there is none. If property is empty,
 // it takes the invariant that fails soonest, or else a liveness property.
-func findCounterexample(setup engine.Setup, property string) (found explore.Answer, problem string) {
+func findCounterexample(setup engine.Setup, property string) (found explore.PropertyResult, problem string) {
 	subject := "no property fails"
 	if property != "" {
 		subject = fmt.Sprintf("no property %q fails", property)
@@ -50,8 +50,8 @@ func findCounterexample(setup engine.Setup, property string) (found explore.Answ
 		if r.Panic != nil {
 			return found, "the model has an error, which check describes"
 		}
-		violations := slices.DeleteFunc(r.Answers, func(a explore.Answer) bool {
-			isViolated := a.Verdict == engine.Broken && a.Schedule != nil
+		violations := slices.DeleteFunc(r.Answers, func(a explore.PropertyResult) bool {
+			isViolated := a.Verdict == engine.Violated && a.Schedule != nil
 			isWanted := property == a.Name || property == "" && !a.Optional
 			return !isViolated || !isWanted
 		})
@@ -61,12 +61,12 @@ func findCounterexample(setup engine.Setup, property string) (found explore.Answ
 		if r.Ended == explore.Exhausted {
 			return found, subject + " in its setup"
 		}
-		problem = fmt.Sprintf("%s in the first %s states. Give it the events of a run that check prints", subject, explore.Number(limit))
+		problem = fmt.Sprintf("%s in the first %s states. Give it the events of a run that check prints", subject, explore.FormatNumber(limit))
 	}
 	return found, problem
 }
 
-func compareViolations(a, b explore.Answer) int {
+func compareViolations(a, b explore.PropertyResult) int {
 	switch {
 	case a.Kind == b.Kind:
 		return len(a.Schedule) - len(b.Schedule)

@@ -53,8 +53,8 @@ func Happens(t engine.Trace, step int, actions ...string) bool {
 
 // Keeps reports whether no step of a run violates the property.
 func Keeps(t engine.Trace, property string) bool {
-	violates := func(v engine.PropertyStatus) bool { return v.Property == property && v.Outcome == engine.Broken }
-	return !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return slices.ContainsFunc(s.Verdicts, violates) })
+	violates := func(v engine.PropertyStatus) bool { return v.Property == property && v.Result == engine.Violated }
+	return !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return slices.ContainsFunc(s.Properties, violates) })
 }
 
 // Blames reports whether the violation of the property at.Rule, at step at.Harm, names the given cell. An
@@ -67,7 +67,7 @@ func BlamesNode(at engine.Moment, component string) bool {
 }
 
 func blamedCells(at engine.Moment) []string {
-	for _, v := range at.Trace.Steps[max(at.Harm, 0)].Verdicts {
+	for _, v := range at.Trace.Steps[max(at.Harm, 0)].Properties {
 		if v.Property == at.Rule {
 			return v.Cells
 		}

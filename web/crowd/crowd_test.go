@@ -26,7 +26,7 @@ func steps(t testing.TB) (all []string) {
 	}
 	a := address.Of(s, setup, events)
 	for k := range 2 * len(events) {
-		all = append(all, a.At(min(k, 2*len(events)-k)).String())
+		all = append(all, a.AtStep(min(k, 2*len(events)-k)).String())
 	}
 	return all
 }

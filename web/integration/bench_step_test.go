@@ -59,12 +59,12 @@ func BenchmarkStep(b *testing.B) {
 		}{{"forward", 0, 1}, {"back", length, -1}} {
 			b.Run(fmt.Sprintf("%d/%s", length, way.name), func(b *testing.B) {
 				h := serve(b, "")
-				socketAnswer(h, from, a.At(way.begin).String())
+				socketAnswer(h, from, a.AtStep(way.begin).String())
 				step := way.begin
 				bytes := 0
 				for b.Loop() {
 					step = (step + way.by + length + 1) % (length + 1)
-					bytes = max(bytes, len(socketAnswer(h, from, a.At(step).String()).HTML))
+					bytes = max(bytes, len(socketAnswer(h, from, a.AtStep(step).String()).HTML))
 				}
 				b.ReportMetric(float64(bytes), "B")
 			})
@@ -73,9 +73,9 @@ func BenchmarkStep(b *testing.B) {
 			for b.Loop() {
 				b.StopTimer()
 				h := serve(b, "")
-				socketAnswer(h, from, a.At(0).Dropped().String()) // what is made once is made now
+				socketAnswer(h, from, a.AtStep(0).Truncated().String()) // what is made once is made now
 				b.StartTimer()
-				socketAnswer(h, from, a.At(length/2).String())
+				socketAnswer(h, from, a.AtStep(length/2).String())
 			}
 		})
 	}

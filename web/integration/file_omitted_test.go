@@ -79,7 +79,7 @@ func TestJoiningNodeIsPatched(t *testing.T) {
 						continue
 					}
 					if want, _ := compare.WithRole(to, role); to != want {
-						t.Errorf("%s, %s: %s=%s leads to %s, want %s", s.ID, role, setting.Key, choice.Key, to.Words(), want.Words())
+						t.Errorf("%s, %s: %s=%s leads to %s, want %s", s.ID, role, setting.Key, choice.Key, to.Label(), want.Label())
 					}
 					if len(compare.Versions(from, to)) > len(compare.Versions(from, from)) {
 						joined++

@@ -13,8 +13,8 @@ import (
 	"interleave/web"
 	"interleave/web/internal/inside"
 	"interleave/web/internal/live"
-	"interleave/web/internal/places"
 	"interleave/web/internal/searches"
+	"interleave/web/internal/urls"
 )
 
 // socketAnswer is what the site would answer on a socket.
@@ -23,7 +23,7 @@ func socketAnswer(s *web.Site, from *http.Request, target string) live.Response 
 }
 
 // placesOf returns what builds the URLs and menus of a site.
-func placesOf(s *web.Site) *places.Places { return inside.Of(s).Env.Places }
+func placesOf(s *web.Site) *urls.URLs { return inside.Of(s).Env.URLs }
 
 // withoutClaims executes no claims and searches only what is asked for: nothing runs
 // in the background beside a test.

@@ -119,7 +119,7 @@ func TestContinuedRunKeepsItsName(t *testing.T) {
 		}
 	}
 
-	left := addressOf(t, links[len(links)-1]).At(2).Then("start:d3:d2:d1").String()
+	left := addressOf(t, links[len(links)-1]).AtStep(2).Then("start:d3:d2:d1").String()
 	if name(left) == name(start) {
 		t.Errorf("%s is still called %q after an event of the reader's own", left, name(left))
 	}

@@ -9,7 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/report/claims"
+	"interleave/engine/report/claimcheck"
 	"interleave/web"
 )
 
@@ -24,10 +24,10 @@ type claimLink struct {
 func claimLinks(t *testing.T, s *engine.Scenario, report string) (all []claimLink) {
 	t.Helper()
 	for _, c := range s.Claims {
-		if claims.Of(c) == claims.BySearch || c.Run == "" {
+		if claimcheck.Of(c) == claimcheck.BySearch || c.Run == "" {
 			continue
 		}
-		row, err := claims.Execute(t.Context(), s, c, nil)
+		row, err := claimcheck.Execute(t.Context(), s, c, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

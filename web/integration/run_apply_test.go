@@ -12,27 +12,27 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 )
 
 // startsOfApply returns runs of a report from which a reader may press Apply, by their kind.
 func startsOfApply(t *testing.T, main address.Address) map[string][]address.Address {
 	s := main.Scenario
 	patched, _ := compare.WithRole(main.Setup, engine.SetupPatched)
-	failure := resultOf(main).Extended.Marks.Failure
+	failure := resultOf(main).Extended.Landmarks.Failure
 	byHand := func(length int) address.Address { return address.Of(s, main.Setup, main.Schedule[:length]) }
 	starts := map[string][]address.Address{
-		"own run":    {byHand(failure / 2), byHand(failure).At(failure / 2)},
-		"comparison": {main.Beside(patched), main.Beside(patched).Looking(address.Look{Run: "b"})},
+		"own run":    {byHand(failure / 2), byHand(failure).AtStep(failure / 2)},
+		"comparison": {main.Beside(patched), main.Beside(patched).Looking(address.Display{Run: "b"})},
 	}
 	for length := failure - 1; length > 0 && starts["failure in the tail"] == nil; length-- {
-		if resultOf(byHand(length)).Extended.Marks.Failure > length {
+		if resultOf(byHand(length)).Extended.Landmarks.Failure > length {
 			starts["failure in the tail"] = []address.Address{byHand(length)}
 		}
 	}
 	for _, preset := range s.Presets {
 		run := parseLink(t, main.Page()+"?p="+preset.Name)
-		isPassing := resultOf(run).Extended.Marks.Failure < 0 && len(run.Schedule) > 0
+		isPassing := resultOf(run).Extended.Landmarks.Failure < 0 && len(run.Schedule) > 0
 		if other := compare.Counterpart(run.Setup); isPassing && other.Exists() && len(starts["passing preset"]) < 2 {
 			starts["passing preset"] = append(starts["passing preset"], run)
 			starts["comparison"] = append(starts["comparison"], run.Beside(other.Setup))
@@ -76,7 +76,7 @@ func checkFeasible(t *testing.T, from address.Address, link, choice string) {
 	if !to.Shown().Is(key, value) {
 		t.Errorf("from %s, Apply leads to %s, which lacks the change", from, link)
 	}
-	if apart := fix.Settings(first, second); apart != "" {
+	if apart := assess.Settings(first, second); apart != "" {
 		t.Errorf("from %s, Apply leads to %s, whose runs differ in %s", from, link, apart)
 	}
 	if to.Compares() != from.Compares() && compare.Counterpart(first).Exists() {

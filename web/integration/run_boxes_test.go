@@ -29,7 +29,7 @@ func testBoxesKeepTheirQuestion(t *testing.T, p portion) {
 					s.ID, preset, ok, len(setups))
 			}
 			for _, flipped := range setups {
-				link := failure.Under(flipped).String()
+				link := failure.WithSetup(flipped).String()
 				if boxes := find(read(t, link), ".endings"); !givesEndings(boxes) || !strings.Contains(boxes.text(), "Unpatched") {
 					t.Errorf("%s lacks an ending: %s", link, boxes.markup())
 				}

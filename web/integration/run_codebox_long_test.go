@@ -11,8 +11,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
+	"interleave/engine/explore/checkplan"
 	"interleave/engine/explore/results"
-	"interleave/engine/explore/rollout"
 	"interleave/engine/report/checktable"
 )
 
@@ -88,7 +88,7 @@ func failsOnCheck(t *testing.T, link string) bool {
 		return false
 	}
 	table := checktable.New(at.Scenario)
-	fails := func(row rollout.Row) bool {
+	fails := func(row checkplan.Row) bool {
 		return row.Has(at.Setup) && table.Judge(row, results.FindInTable).Failures != nil
 	}
 	return slices.ContainsFunc(table.Rows(), fails)

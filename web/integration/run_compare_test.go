@@ -175,7 +175,7 @@ func TestPairShowsASharedFailureInBoth(t *testing.T) {
 // a worse one.
 func TestCompareSaysThatAFailureIsNotThisBug(t *testing.T) {
 	pair := parseLink(t, apply(t, "/s/hdds-16810?w=patched&p=report", "layout=suite"))
-	page := follow(t, reading(), pair.At(len(pair.Schedule)).InTail(address.MaxEvents/2).String())
+	page := follow(t, reading(), pair.AtStep(len(pair.Schedule)).InTail(address.MaxEvents/2).String())
 	for _, selector := range []string{".run-outcome b", ".ending [aria-hidden]"} {
 		labels := mustFind(t, page, selector).texts()
 		if strings.Contains(labels[0], notThisBug) || !strings.Contains(labels[1], notThisBug) {

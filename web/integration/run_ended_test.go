@@ -58,9 +58,9 @@ func TestCounterexamplesAreRed(t *testing.T) {
 					continue
 				}
 				seen[c.property] = true
-				trace := engine.Replay(c.setup.Machine(), c.events).Ended()
+				trace := engine.Replay(c.setup.Machine(), c.events).Finalized()
 				var violated engine.PropertyStatus
-				for _, v := range trace.Broken(trace.Len()) {
+				for _, v := range trace.Violations(trace.Len()) {
 					if v.Property == c.property {
 						violated = v
 					}
@@ -71,7 +71,7 @@ func TestCounterexamplesAreRed(t *testing.T) {
 				} else if violated.Reason == "" {
 					t.Errorf("%s is violated at the end of %s, but has no reason", c.property, at)
 				}
-				if violated.Defect() && compare.FirstViolation(trace, c.property) < 0 {
+				if violated.IsRequiredViolation() && compare.FirstViolation(trace, c.property) < 0 {
 					t.Errorf("compare.FirstViolation finds no violation of %s in %s, want one", c.property, at)
 				}
 				if violated.Kind != engine.KindEventually || violated.Optional || analysis.Extend(nil, c.setup, c.events).Stop == analysis.AtModelBound {

@@ -36,7 +36,7 @@ func TestFollowUpIsEasyToLeave(t *testing.T) {
 		}
 		back := clickAll(t, end, "patch-d2", "patch-d2")
 		if back.Setup != followUp.Setup {
-			t.Errorf("switching d2 off and on leads to %s, want %s", back.Setup.Words(), followUp.Setup.Words())
+			t.Errorf("switching d2 off and on leads to %s, want %s", back.Setup.Label(), followUp.Setup.Label())
 		}
 		if got := valuesAt(t, back.String(), bcsids); got != "4/4/4" {
 			t.Errorf("%s ends at %s, want 4/4/4", back, got)
@@ -51,7 +51,7 @@ func TestFollowUpIsEasyToLeave(t *testing.T) {
 	})
 
 	t.Run("the full name stands once", func(t *testing.T) {
-		for _, link := range []string{end, followUp.At(3).String()} {
+		for _, link := range []string{end, followUp.AtStep(3).String()} {
 			page := read(t, link)
 			shown := strings.Join(find(page, ".verdict, .ver, .ending b, [data-topic=origin]").texts(), " ")
 			if got := strings.Count(shown, "HDDS-16011"); got != 1 {

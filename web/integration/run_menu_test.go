@@ -64,7 +64,7 @@ func TestMenuListsEachPresetOnce(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got, _ := analysis.Analyze(analysis.Replaying(), at).Preset(); got != entry.Label {
+			if got, _ := analysis.Analyze(analysis.ReplayOnly(), at).Preset(); got != entry.Label {
 				t.Errorf("%s leads to the preset %q, want %q", entry.Href, got, entry.Label)
 			}
 		}

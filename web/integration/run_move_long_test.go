@@ -17,7 +17,7 @@ import (
 func toneOfRun(page string) string {
 	box := find(page, ".ending.selected")
 	switch outcome := analysis.Outcome(box.find("[data-outcome]").attr("data-outcome")); {
-	case outcome == analysis.Failed || outcome == analysis.Healed:
+	case outcome == analysis.Failed || outcome == analysis.Recovered:
 		return "bad"
 	case selectedBoxSign(page) == "✓" && !box.has("[data-outlook]"): // that is a search's verdict on other runs
 		return "ok"
@@ -33,7 +33,7 @@ func TestMomentsEndAsTheirPages(t *testing.T) {
 		random := rand.New(rand.NewPCG(87, 0))
 		for tried := 0; tried < 2; {
 			at := enginetest.RandomRun(s, random)
-			at = at.At(random.IntN(len(at.Schedule) + 1))
+			at = at.AtStep(random.IntN(len(at.Schedule) + 1))
 			if at.Step == 0 || !engine.Replay(at.Setup.Machine(), at.Schedule).Steps[at.Step].Happened() {
 				continue
 			}

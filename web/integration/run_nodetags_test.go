@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/answer"
+	"interleave/engine/patchspec"
 )
 
 func TestNodeTagsStandAlone(t *testing.T) {
@@ -29,7 +29,7 @@ func TestNodeTagsStandAlone(t *testing.T) {
 func TestEachTagNamesAChoice(t *testing.T) {
 	for _, s := range listed() {
 		known := tagLines(s)
-		for _, statement := range answer.Parse(s.Answer) {
+		for _, statement := range patchspec.Parse(s.AnswerText) {
 			for _, line := range statement.Lines {
 				if strings.HasPrefix(line, "tag ") && !slices.Contains(known, line) {
 					t.Errorf("%s: %q names no switch and choice", s.ID, line)

@@ -56,14 +56,14 @@ func mainRuns(t *testing.T) (runs []address.Address) {
 	for _, watched := range watchedRuns(t) {
 		for _, preset := range slices.Compact([]string{watched.Preset, engine.ReportPresetName}) {
 			run := parseLink(t, watched.Page()+"?p="+preset)
-			runs = append(runs, run.At(resultOf(run).Extended.Marks.Failure))
+			runs = append(runs, run.AtStep(resultOf(run).Extended.Landmarks.Failure))
 		}
 	}
 	return runs
 }
 
 func resultOf(at address.Address) *analysis.Result {
-	return analysis.Analyze(analysis.Replaying(), at)
+	return analysis.Analyze(analysis.ReplayOnly(), at)
 }
 
 // The quick test has HDDS-16092. Its changes keep the run, shorten it, lead to another failure and cure the bug.
@@ -109,7 +109,7 @@ func checkApplied(t *testing.T, link, property string) string {
 	if to.Step == 0 {
 		return checkNoneFound(t, to, page, property)
 	}
-	if result.Extended.At(to.Step) != analysis.Failed {
+	if result.Extended.OutcomeAt(to.Step) != analysis.Failed {
 		t.Fatalf("%s shows no failure, and is not at step 0", link)
 	}
 	failure := result.Summarize(to.Step)
@@ -148,7 +148,7 @@ func checkNoneFound(t *testing.T, to address.Address, page, property string) str
 		if answer.Name == property {
 			t.Errorf("%s says that no failure was found, but %s violates %s", to, to.Scenario.Codes(answer.Schedule), property)
 		}
-		isFailure := resultOf(address.Of(to.Scenario, to.Setup, answer.Schedule)).Extended.Marks.Failure >= 0
+		isFailure := resultOf(address.Of(to.Scenario, to.Setup, answer.Schedule)).Extended.Landmarks.Failure >= 0
 		if isFailure && !strings.Contains(banner, "Not this bug: ") {
 			t.Errorf("%s names no other failure, but %s violates %s", to, to.Scenario.Codes(answer.Schedule), answer.Name)
 		}

@@ -45,7 +45,7 @@ func TestRunsMenu(t *testing.T) {
 		for _, link := range menu.find(`a[href^="/s/` + s.ID + `?"]`).attrs("href") {
 			at := parseLink(t, link)
 			// A link may spell out the events of its preset, if it has inserted some.
-			if preset, _ := analysis.Analyze(analysis.Replaying(), at).Preset(); preset != "" {
+			if preset, _ := analysis.Analyze(analysis.ReplayOnly(), at).Preset(); preset != "" {
 				all = append(all, preset)
 			}
 		}

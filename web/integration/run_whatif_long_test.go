@@ -24,9 +24,9 @@ func TestEachWhatIfIsAnsweredTruly(t *testing.T) {
 			page := read(t, link)
 			answer := headlineOf(page)
 			f := analysis.Extend(nil, at.Setup, at.Schedule)
-			if !strings.Contains(answer, "If ") || strings.Contains(answer, "can fail") != (f.Marks.Failure >= 0) {
+			if !strings.Contains(answer, "If ") || strings.Contains(answer, "can fail") != (f.Landmarks.Failure >= 0) {
 				t.Errorf("%s %s: the answer is %q, want “If …”, with “can fail” only if the failing step, %d, is not negative",
-					s.ID, preset.Name, answer, f.Marks.Failure)
+					s.ID, preset.Name, answer, f.Landmarks.Failure)
 			}
 			strips := hrefOf(page, "other-moments")
 			if strips != "" && !strings.Contains(find(read(t, strips), "#move-result").text(), "No failure") {

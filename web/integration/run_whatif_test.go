@@ -46,7 +46,7 @@ func TestWhatIfAnswersItsQuestion(t *testing.T) {
 		if from != strconv.Itoa(c.departs) || to != strconv.Itoa(parseLink(t, link).Step) {
 			t.Errorf("%s: %s plays from step %q to %q, want from %d to its own step", c.run, link, from, to, c.departs)
 		}
-		if start := headlineOf(read(t, parseLink(t, link).At(c.departs).String())); !strings.Contains(start, "What if") {
+		if start := headlineOf(read(t, parseLink(t, link).AtStep(c.departs).String())); !strings.Contains(start, "What if") {
 			t.Errorf("%s: the other order begins with %q, want “What if”", c.run, start)
 		}
 		page := read(t, link)
@@ -75,10 +75,10 @@ func TestOnlyTheOtherOrderHasItsAnswer(t *testing.T) {
 	}{
 		"back from a later step":      {at: longer, hasAnswer: true},
 		"with an event of the reader": {at: left},
-		"a later step":                {at: longer.At(answer.Step + 1)},
-		"an earlier step":             {at: answer.At(answer.Step - 1)},
-		"without its last event":      {at: shorter.At(answer.Step - 1)},
-		"patched, so nothing fails":   {at: answer.Under(patched)},
+		"a later step":                {at: longer.AtStep(answer.Step + 1)},
+		"an earlier step":             {at: answer.AtStep(answer.Step - 1)},
+		"without its last event":      {at: shorter.AtStep(answer.Step - 1)},
+		"patched, so nothing fails":   {at: answer.WithSetup(patched)},
 	} {
 		if got := headlineOf(read(t, c.at.String())); strings.Contains(got, "If om2") != c.hasAnswer {
 			t.Errorf("%s: %s has the headline %q, want “If om2” in it: %t", name, c.at, got, c.hasAnswer)

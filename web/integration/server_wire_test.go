@@ -55,7 +55,7 @@ func TestStepOnTheWire(t *testing.T) {
 	}
 	whole := longest(t)
 	for _, length := range []int{10, 100, 1000, 2000} {
-		a := address.Of(whole.Scenario, whole.Setup, whole.Schedule[:length]).At(length / 2)
+		a := address.Of(whole.Scenario, whole.Setup, whole.Schedule[:length]).AtStep(length / 2)
 		q, _ := json.Marshal(map[string]any{"id": 1, "url": a.String()})
 		before := read.Load()
 		if err := c.Write(t.Context(), websocket.MessageText, q); err != nil {

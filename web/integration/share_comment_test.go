@@ -29,9 +29,9 @@ func TestCommentCanBePosted(t *testing.T) {
 			}
 			run := parseLink(t, "/s/"+link)
 			found, err := export.Read(listed(), nil, comment)
-			if err != nil || found.At.String() != run.At(len(run.Schedule)).String() || !strings.Contains(comment, "&d=") {
+			if err != nil || found.At.String() != run.AtStep(len(run.Schedule)).String() || !strings.Contains(comment, "&d=") {
 				t.Errorf("%s: the comment reopens as %+v, %v; want %s, from a link with a digest",
-					target, found, err, run.At(len(run.Schedule)))
+					target, found, err, run.AtStep(len(run.Schedule)))
 			}
 		}
 	}

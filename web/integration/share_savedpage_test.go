@@ -65,22 +65,22 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 	if got := find(file, "[data-version]").attrs("data-version"); !slices.Equal(got, versions) || len(file) >= 1_000_000 {
 		t.Fatalf("%s?%s has %d bytes and the versions %v, want %v", path, query, len(file), got, versions)
 	}
-	base := analysis.Analyze(analysis.Replaying(), shown).WithoutTail()
+	base := analysis.Analyze(analysis.ReplayOnly(), shown).WithoutTail()
 	patched, _ := compare.WithRole(base.Setup, engine.SetupPatched)
 	for _, version := range versions {
 		at := base
 		if role, ok := map[string]engine.SetupRole{"unpatched": engine.SetupUnpatched, "patched": engine.SetupPatched}[version]; ok {
 			setup, _ := compare.WithRole(at.Setup, role)
-			at = analysis.Analyze(analysis.Replaying(), at.At(0)).SwitchedWithoutRetry(at.Under(setup))
+			at = analysis.Analyze(analysis.ReplayOnly(), at.AtStep(0)).SwitchedWithoutRetry(at.WithSetup(setup))
 		}
-		f := analysis.Analyze(analysis.Replaying(), at).Extended
+		f := analysis.Analyze(analysis.ReplayOnly(), at).Extended
 		steps := savedSteps(t, file, version)
 		if len(steps) != len(f.Trace.Steps) {
 			t.Fatalf("%s: the file has %d states, want %d", at, len(steps), len(f.Trace.Steps))
 		}
 		box := `<div class="ending selected">` + find(file, ".ending [value="+version+"]").markup() + "</div>"
 		for n, step := range steps {
-			link := f.StepInto(at, n).String()
+			link := f.AddressAt(at, n).String()
 			page := read(t, link)
 			saved := readable(step.headline+step.story) + box
 			gotTone, _ := bannerOf(saved)

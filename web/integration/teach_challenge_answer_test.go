@@ -41,7 +41,7 @@ func TestAnswerPlaysASolution(t *testing.T) {
 		}
 		run.Play.Name = task.Name
 		run.Preset = "" // a challenge refuses a preset
-		if !strings.Contains(read(t, run.At(last).String()), "data-result=") {
+		if !strings.Contains(read(t, run.AtStep(last).String()), "data-result=") {
 			t.Errorf("%s plays %s, which does not solve it", target, run)
 		}
 	}

@@ -27,8 +27,8 @@ func TestClassroomOffersAlike(t *testing.T) {
 	}
 	whole := address.Of(s, setup, schedule)
 	for step := 0; step < len(schedule); step += 4 {
-		presenter := offered(whole.At(step))
-		student := offered(whole.At(step).Dropped())
+		presenter := offered(whole.AtStep(step))
+		student := offered(whole.AtStep(step).Truncated())
 		if len(presenter) == 0 || !slices.Equal(presenter, student) {
 			t.Errorf("at step %d the presenter has %v, and students %v; want the same events, and at least one", step, presenter, student)
 		}

@@ -144,19 +144,19 @@ func TestCoursePages(t *testing.T) {
 // solveTasks follows a summary: it causes the bug, and says that nobody can with the patch. It returns the last page.
 func solveTasks(t *testing.T, s *engine.Scenario, page string) string {
 	t.Helper()
-	follow := func(id string) (string, engine.Posed) {
+	follow := func(id string) (string, engine.ParsedChallenge) {
 		link := hrefOf(page, id)
 		if link == "" {
 			t.Fatalf("%s has no link %s", s.ID, id)
 		}
-		posed, _ := s.Challenge(path.Base(link))
-		return link, posed
+		parsed, _ := s.Challenge(path.Base(link))
+		return link, parsed
 	}
 	at, bug := follow("onward")
 	page = body(t, get(reading(), at+"?e="+bug.Solution))
 	at, patch := follow("next-task")
 	if !bug.IsTask() || !patch.IsTask() || patch.Setup == bug.Setup {
-		t.Errorf("%s tries the patch in %s; want two tasks with different setups", s.ID, patch.Setup.Words())
+		t.Errorf("%s tries the patch in %s; want two tasks with different setups", s.ID, patch.Setup.Label())
 	}
 	return body(t, get(reading(), at+"?h=n"))
 }

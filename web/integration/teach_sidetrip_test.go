@@ -72,8 +72,8 @@ func TestSideTripsLeadBackToTheLecture(t *testing.T) {
 func TestSolvedTaskLeadsBackToTheLecture(t *testing.T) {
 	task := hrefOf(read(t, lectureClosing), "task")
 	path, wayBack, _ := strings.Cut(task, "?")
-	posed, _ := engine.Find(listed(), "hdds-17458").Challenge(path[strings.LastIndex(path, "/")+1:])
-	solved := read(t, path+"?e="+posed.Solution+"&"+wayBack)
+	parsed, _ := engine.Find(listed(), "hdds-17458").Challenge(path[strings.LastIndex(path, "/")+1:])
+	solved := read(t, path+"?e="+parsed.Solution+"&"+wayBack)
 	if got := mustFind(t, solved, "#onward").attr("href"); got != lectureClosing {
 		t.Errorf("the solved task leads on to %q, want %s", got, lectureClosing)
 	}

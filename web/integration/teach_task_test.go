@@ -19,7 +19,7 @@ func watchedRuns(t *testing.T) (runs []address.Address) {
 	slices.Sort(links)
 	for _, link := range slices.Compact(links) {
 		run := parseLink(t, strings.TrimSuffix(link, "#watch"))
-		runs = append(runs, run.At(len(run.Schedule)))
+		runs = append(runs, run.AtStep(len(run.Schedule)))
 	}
 	if len(runs) != len(listed()) {
 		t.Fatalf("the start page plays %q, want a run of each report", links)
@@ -82,7 +82,7 @@ func TestRepeatingTheStoryWins(t *testing.T) {
 			if got := attributeOf(page, "next-task", "href"); got != want {
 				t.Errorf("the next task is %q, want %s", got, want)
 			}
-			if got := attributeOf(readAtEnd(t, patched.At(len(patched.Schedule)).String()), "next-task", "href"); got != want {
+			if got := attributeOf(readAtEnd(t, patched.AtStep(len(patched.Schedule)).String()), "next-task", "href"); got != want {
 				t.Errorf("the same events with the patch lead on to %q, want %s", got, want)
 			}
 		})

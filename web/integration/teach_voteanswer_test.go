@@ -74,7 +74,7 @@ func checkVotesOfPreset(t *testing.T, h *web.Site, s *engine.Scenario, preset st
 	}
 	from := httptest.NewRequest(http.MethodGet, "/ws", nil)
 	for step := range len(schedule) + 1 {
-		link := address.Of(s, setup, schedule).At(step).String()
+		link := address.Of(s, setup, schedule).AtStep(step).String()
 		page := string(socketAnswer(h, from, link).HTML)
 		vote := string(socketAnswer(h, from, strings.Replace(link, s.ID, s.ID+"/vote", 1)).HTML)
 		property := firstCapture(questionOf(vote), `violates “(.*)”\?`)
@@ -98,13 +98,13 @@ func checkVotesOfPreset(t *testing.T, h *web.Site, s *engine.Scenario, preset st
 // others do not, it returns the sorted codes of those that do.
 func violatorsByProperty(setup engine.Setup, schedule engine.Schedule) map[string][]string {
 	run := engine.Replay(setup.Machine(), schedule)
-	before := run.Steps[run.Len()].Verdicts
+	before := run.Steps[run.Len()].Properties
 	can, _ := run.Next(run.Len())
 	violators := map[string][]string{}
 	for _, c := range can {
-		after := run.Further(engine.Schedule{c.Event.Event}).Ended()
-		for i, v := range after.Steps[after.Len()].Verdicts {
-			if v.Defect() && before[i].Outcome != engine.Broken {
+		after := run.Further(engine.Schedule{c.Event.Event}).Finalized()
+		for i, v := range after.Steps[after.Len()].Properties {
+			if v.IsRequiredViolation() && before[i].Result != engine.Violated {
 				violators[v.Title] = append(violators[v.Title], c.Event.Code)
 				slices.Sort(violators[v.Title])
 			}

@@ -108,7 +108,7 @@ func presetRuns(t *testing.T, s *engine.Scenario) (links []string) {
 			setups = append(setups, setup)
 		}
 		for _, setup := range setups {
-			if link := at.Under(setup).String(); !slices.Contains(links, link) {
+			if link := at.WithSetup(setup).String(); !slices.Contains(links, link) {
 				links = append(links, link)
 			}
 		}
@@ -122,7 +122,7 @@ func waitingRuns(s *engine.Scenario, count int) (links []string) {
 	random := newRandom()
 	for try := 0; try < maxTries && len(links) < count; try++ {
 		at := enginetest.RandomRun(s, random)
-		if analysis.Analyze(analysis.Replaying(), at).RunEnding().Conclusion.WaitsFor != "" {
+		if analysis.Analyze(analysis.ReplayOnly(), at).RunEnding().Conclusion.WaitsFor != "" {
 			links = append(links, at.String())
 		}
 	}

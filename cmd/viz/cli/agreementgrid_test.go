@@ -14,8 +14,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
-	"interleave/engine/explore/rollout"
-	"interleave/engine/report/fix"
+	"interleave/engine/explore/checkplan"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict"
 )
 
@@ -80,8 +80,8 @@ func firstViewOf(page *goquery.Selection, name string) *goquery.Selection {
 // violatedTitles returns the titles of the properties that a run violates, with its tail if they are about liveness.
 func violatedTitles(run address.Address) (titles []string) {
 	trace := engine.Replay(run.Setup.Machine(), run.Schedule)
-	for _, v := range trace.Steps[0].Verdicts {
-		if v.Kind != engine.KindReachable && fix.Violates(trace, v.Property) == fix.Yes {
+	for _, v := range trace.Steps[0].Properties {
+		if v.Kind != engine.KindReachable && assess.Violates(trace, v.Property) == assess.Yes {
 			titles = append(titles, v.Title)
 		}
 	}
@@ -93,7 +93,7 @@ func (r shownRow) properties(s *engine.Scenario) (titles []string) {
 	for _, cell := range r.cells {
 		titles = append(titles, cell.properties...)
 	}
-	for _, failure := range rollout.New(s).Grid.Failures {
+	for _, failure := range checkplan.New(s).Grid.Failures {
 		if titles != nil || !strings.EqualFold(failure.Name, r.name) {
 			continue
 		}

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/answer"
+	"interleave/engine/patchspec"
 )
 
 const unreviewed = "maintainer has reviewed"
 
 func TestEachReportSaysWhoHasReviewedIt(t *testing.T) {
 	for _, s := range testScenarios() {
-		if got := answer.Words(s.Answer, answer.Review); !strings.Contains(got, unreviewed) {
+		if got := patchspec.Words(s.AnswerText, patchspec.Review); !strings.Contains(got, unreviewed) {
 			t.Errorf("%s has the review %q, want %q in it", s.ID, got, unreviewed)
 		}
 	}

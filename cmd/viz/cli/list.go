@@ -12,8 +12,8 @@ import (
 	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/answer"
 	"interleave/engine/export/runjson"
+	"interleave/engine/patchspec"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
 	"interleave/engine/teach/walkthrough"
@@ -191,7 +191,7 @@ func (l scenarioListing) Text() string {
 		out.WriteLine("      events  ", preset.Events)
 	}
 	hasFinding := slices.ContainsFunc(l.Presets, func(p engine.Preset) bool { return p.Tag() != "" })
-	if review := answer.Words(l.Answer, answer.Review); hasFinding && review != "" {
+	if review := patchspec.Words(l.AnswerText, patchspec.Review); hasFinding && review != "" {
 		out.WriteLine("  ", review)
 	}
 	l.writeEvents(&out)

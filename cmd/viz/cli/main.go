@@ -60,7 +60,7 @@ func run(
 	p.Name = programName()
 	p.Out = app.OutputWriter{Writer: stdout, Stop: stop}
 	var err error
-	panicked := engine.Contain(func() {
+	panicked := engine.CatchPanic(func() {
 		p.Scenarios = scenarios()
 		stored.TrustBuiltIn(p.Scenarios)
 		root := rootCommand(p)

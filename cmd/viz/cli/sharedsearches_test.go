@@ -15,29 +15,29 @@ import (
 // sharedSearches runs each search once, for a test that prints one run in several ways. The server of such a test
 // still searches by itself.
 type sharedSearches struct {
-	analysis.Source
+	analysis.Backend
 	decided  []*analysis.ExtendedRun
 	outlooks map[analysis.OutlookQuery]*analysis.OutlookResult
 }
 
 func newSharedSearches(t *testing.T) *sharedSearches {
-	return &sharedSearches{Source: analysis.Searching(t.Context()), outlooks: map[analysis.OutlookQuery]*analysis.OutlookResult{}}
+	return &sharedSearches{Backend: analysis.Searching(t.Context()), outlooks: map[analysis.OutlookQuery]*analysis.OutlookResult{}}
 }
 
 func (s *sharedSearches) Decide(f *analysis.ExtendedRun) *analysis.ExtendedRun {
 	for _, known := range s.decided {
-		if known.Setup == f.Setup && slices.Equal(known.Schedule[:known.Own], f.Schedule[:f.Own]) {
+		if known.Setup == f.Setup && slices.Equal(known.Schedule[:known.StepsBeforeTail], f.Schedule[:f.StepsBeforeTail]) {
 			return known
 		}
 	}
-	f = s.Source.Decide(f)
+	f = s.Backend.Decide(f)
 	s.decided = append(s.decided, f)
 	return f
 }
 
 func (s *sharedSearches) LookAhead(l analysis.OutlookQuery) *analysis.OutlookResult {
 	if s.outlooks[l] == nil {
-		s.outlooks[l] = s.Source.LookAhead(l)
+		s.outlooks[l] = s.Backend.LookAhead(l)
 	}
 	return s.outlooks[l]
 }

@@ -40,8 +40,8 @@ func presetCases(t *testing.T) (cases []statusCase) {
 			}
 			c := statusCase{s.ID + "/" + p.Name, address.Of(s, setup, events), analysis.Clean}
 			c.at.Preset = p.Name
-			for _, step := range engine.Replay(setup.Machine(), events).Ended().Steps {
-				if slices.ContainsFunc(step.Verdicts, engine.PropertyStatus.Defect) {
+			for _, step := range engine.Replay(setup.Machine(), events).Finalized().Steps {
+				if slices.ContainsFunc(step.Properties, engine.PropertyStatus.IsRequiredViolation) {
 					c.want = analysis.Violated
 				}
 			}

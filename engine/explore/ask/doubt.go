@@ -89,7 +89,7 @@ type valueSet struct{ shown sync.Map }
 
 func (v *valueSet) add(c engine.Cell) {
 	if _, known := v.shown.Load(c.Value); !known {
-		v.shown.Store(c.Value, c.Said())
+		v.shown.Store(c.Value, c.DisplayText())
 	}
 }
 

@@ -27,14 +27,14 @@ func describeSearchResult(r explore.Result) string {
 		never = fmt.Sprintf("Never from step %d on", r.Step)
 	}
 	switch {
-	case a.Found():
+	case a.HasSchedule():
 		return describeDistance(len(a.Schedule), r.Step)
 	case a.Verdict == engine.NotReached && r.States == 1:
 		return never + ": nothing can happen here."
 	case a.Verdict == engine.NotReached:
-		return fmt.Sprintf("%s: all %s states checked.", never, explore.Number(r.States))
+		return fmt.Sprintf("%s: all %s states checked.", never, explore.FormatNumber(r.States))
 	case r.Ended == explore.Cancelled:
-		return fmt.Sprintf("Stopped. Not found in %s.", explore.States(r.States))
+		return fmt.Sprintf("Stopped. Not found in %s.", explore.FormatStates(r.States))
 	case r.Limit == explore.DepthLimit:
 		return fmt.Sprintf("Not found within %s.", explore.Steps(r.Within))
 	}
@@ -77,7 +77,7 @@ func formatStateCount(n int) string {
 	if n >= million && n%(million/10) == 0 {
 		return strings.TrimSuffix(fmt.Sprintf("%.1f", float64(n)/million), ".0") + " million"
 	}
-	return explore.Number(n)
+	return explore.FormatNumber(n)
 }
 
 // Words returns the question with the labels that a reader sees, such as "om1: bucket b in RocksDB
@@ -101,7 +101,7 @@ func (b *boundCondition) inWords(v *engine.View) string {
 	}
 	value := b.Value
 	if c.Value == value {
-		value = c.Said()
+		value = c.DisplayText()
 	}
 	return fmt.Sprintf("%s: %s %s %s", v.WithAliases().Panels[b.cells[0].Panel].Title, label, b.Is, value)
 }

@@ -23,13 +23,13 @@ func (b *Bound) Search(ctx context.Context, m engine.Machine, o explore.Options)
 			continue
 		}
 		complete := r.Complete
-		if a.Found() { // a "≠" may have matched before the search saw the value, so look further
+		if a.HasSchedule() { // a "≠" may have matched before the search saw the value, so look further
 			complete = b.searchForAskedValues(ctx, m, o)
 		}
 		if complete {
 			a.Reason = b.unseenValueWarning("", false)
 		} else {
-			a.Reason = b.unseenValueWarning("In these states ", a.Found())
+			a.Reason = b.unseenValueWarning("In these states ", a.HasSchedule())
 		}
 	}
 	return r

@@ -25,7 +25,7 @@ func (p Proof) Proves(property string) bool { return slices.Contains(p.Holds, pr
 
 // Evidence returns a noun phrase for what the proof rests on.
 func (p Proof) Evidence() string {
-	return "a stored search of all " + explore.States(p.States) + " of an abstraction"
+	return "a stored search of all " + explore.FormatStates(p.States) + " of an abstraction"
 }
 
 // FindProof returns the proof that is stored for a setup. A draft has none.
@@ -34,7 +34,7 @@ func FindProof(setup engine.Setup) (Proof, bool) {
 	if s.AbstractVerdicts == "" || s.Draft {
 		return Proof{}, false
 	}
-	_, block, _ := strings.Cut(s.AbstractVerdicts, "\nsetup "+setup.Words()+"\n")
+	_, block, _ := strings.Cut(s.AbstractVerdicts, "\nsetup "+setup.Label()+"\n")
 	block, _, _ = strings.Cut(block, "\n\n")
 	var p Proof
 	if _, err := fmt.Sscanf(block, "%d states", &p.States); err != nil {

@@ -45,7 +45,7 @@ func Skim(setup engine.Setup) (r explore.Result, ok bool) {
 	}
 	for _, line := range lines[1:] {
 		name, _, _ := strings.Cut(line, " ")
-		a := explore.Answer{Name: name, Kind: engine.KindAlways, Loop: -1}
+		a := explore.PropertyResult{Name: name, Kind: engine.KindAlways, Loop: -1}
 		if parseAnswer(s, line, &a) != nil {
 			return explore.Result{}, false
 		}

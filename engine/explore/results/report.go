@@ -70,7 +70,7 @@ func CheckReport(ctx context.Context, s *engine.Scenario) (string, error) {
 			r = explore.Simulate(ctx, m, explore.SimulationOptions{Runs: Runs, Seed: Seed, UsedUp: explore.UsedUp(setup)})
 		}
 		if r.Ended != explore.Exhausted && r.Limit != explore.RunLimit {
-			return "", fmt.Errorf("setup %s: %s", setup.Words(), r.Summary())
+			return "", fmt.Errorf("setup %s: %s", setup.Label(), r.Summary())
 		}
 		writeResult(&b, s, reportBlockHeading(setup), r)
 	}
@@ -82,7 +82,7 @@ func CheckReport(ctx context.Context, s *engine.Scenario) (string, error) {
 
 // reportBlockHeading returns the first line of the block of a setup that is not declared.
 func reportBlockHeading(setup engine.Setup) string {
-	return strings.TrimSpace("report " + setup.Words())
+	return strings.TrimSpace("report " + setup.Label())
 }
 
 // ReadSimulations returns the stored results of random runs. Like [Read], it leaves out what no

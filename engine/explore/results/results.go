@@ -78,7 +78,7 @@ func parseCounts(counts string) (r explore.Result, err error) {
 }
 
 // formatAnswer returns an answer as a line, such as "agreement broken, 312 states, after a1.a2.f1".
-func formatAnswer(s *engine.Scenario, a explore.Answer) string {
+func formatAnswer(s *engine.Scenario, a explore.PropertyResult) string {
 	text := a.Name + " " + string(a.Verdict)
 	if a.States > 0 {
 		text += fmt.Sprintf(", %d states", a.States)
@@ -92,7 +92,7 @@ func formatAnswer(s *engine.Scenario, a explore.Answer) string {
 	if a.Finish == engine.Loop {
 		text += fmt.Sprintf(" from %d", a.Loop)
 	}
-	if a.Found() {
+	if a.HasSchedule() {
 		text += ", after " + cmp.Or(s.Codes(a.Schedule), atStart)
 	}
 	return text
@@ -122,7 +122,7 @@ func Read(s *engine.Scenario) map[engine.Setup]explore.Result {
 // readResult calls parseResult, and returns false if that fails or the model panics.
 func readResult(u engine.Setup, lines []string) (r explore.Result, ok bool) {
 	var err error
-	f := engine.Contain(func() { r, err = parseResult(u, lines) })
+	f := engine.CatchPanic(func() { r, err = parseResult(u, lines) })
 	return r, f == nil && err == nil
 }
 
@@ -138,7 +138,7 @@ func parseResult(u engine.Setup, lines []string) (explore.Result, error) {
 		return r, fmt.Errorf("%q: %w", lines[0], err)
 	}
 	for i, v := range properties {
-		a := explore.Answer{
+		a := explore.PropertyResult{
 			Name:         v.Property,
 			Title:        v.Title,
 			Kind:         v.Kind,
@@ -148,10 +148,10 @@ func parseResult(u engine.Setup, lines []string) (explore.Result, error) {
 			Loop:         -1,
 		}
 		err := parseAnswer(u.Scenario(), lines[i+1], &a)
-		if err == nil && a.Found() {
+		if err == nil && a.HasSchedule() {
 			err = confirmByReplay(m, i, &a)
 		}
-		if err == nil && r.Simulation != nil && !a.Found() && a.Verdict != engine.Unknown {
+		if err == nil && r.Simulation != nil && !a.HasSchedule() && a.Verdict != engine.Unknown {
 			err = errors.New("random runs decide nothing without a schedule")
 		}
 		if err != nil {
@@ -164,22 +164,22 @@ func parseResult(u engine.Setup, lines []string) (explore.Result, error) {
 
 // confirmByReplay replays the schedule of an answer and adds the reason. An error means that the
 // schedule does not show what the answer says.
-func confirmByReplay(m engine.Machine, property int, a *explore.Answer) error {
+func confirmByReplay(m engine.Machine, property int, a *explore.PropertyResult) error {
 	run := engine.Replay(m, a.Schedule)
 	for n, step := range run.Steps {
 		if !step.Happened() {
 			return fmt.Errorf("step %d does not happen: %s", n, step.Reason)
 		}
 	}
-	if run.Ended().Steps[run.Len()].Verdicts[property].Outcome != a.Verdict {
+	if run.Finalized().Steps[run.Len()].Properties[property].Result != a.Verdict {
 		return errors.New("the schedule does not show it")
 	}
-	a.Reason = run.Steps[run.Len()].Verdicts[property].Reason
+	a.Reason = run.Steps[run.Len()].Properties[property].Reason
 	return nil
 }
 
 // parseAnswer reads a line that formatAnswer has written into a.
-func parseAnswer(s *engine.Scenario, text string, a *explore.Answer) error {
+func parseAnswer(s *engine.Scenario, text string, a *explore.PropertyResult) error {
 	parts := strings.Split(text, ", ")
 	name, verdict, _ := strings.Cut(parts[0], " ")
 	if name != a.Name {
@@ -209,7 +209,7 @@ func parseAnswer(s *engine.Scenario, text string, a *explore.Answer) error {
 	return nil
 }
 
-func parseSchedule(s *engine.Scenario, codes string, a *explore.Answer) error {
+func parseSchedule(s *engine.Scenario, codes string, a *explore.PropertyResult) error {
 	a.Schedule = engine.Schedule{}
 	if codes == atStart {
 		return nil

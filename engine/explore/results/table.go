@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/answer"
 	"interleave/engine/explore"
-	"interleave/engine/explore/rollout"
+	"interleave/engine/explore/checkplan"
+	"interleave/engine/patchspec"
 )
 
 // FindInTable is like [Find], but also has the searches that are stored only for the table and the grid of the Check
@@ -21,7 +21,9 @@ func FindInTable(setup engine.Setup) (explore.Result, bool) {
 	return findBlock(setup, setup.Scenario().ReportVerdicts, tableBlockHeading(setup))
 }
 
-func tableBlockHeading(setup engine.Setup) string { return string(answer.Table) + " " + setup.Words() }
+func tableBlockHeading(setup engine.Setup) string {
+	return string(patchspec.Table) + " " + setup.Label()
+}
 
 // PrintInTable returns the result of a search as text in which [FindInTable] finds it.
 func PrintInTable(setup engine.Setup, r explore.Result) string {
@@ -37,7 +39,7 @@ const cellStates = 500_000
 // writeTable searches the setups of the table and of the grid that have no other stored result, if answer.txt asks for
 // that.
 func writeTable(ctx context.Context, b *strings.Builder, s *engine.Scenario) error {
-	plan := rollout.New(s)
+	plan := checkplan.New(s)
 	if !plan.IsDeclared {
 		return nil
 	}
@@ -50,7 +52,7 @@ func writeTable(ctx context.Context, b *strings.Builder, s *engine.Scenario) err
 		}
 		r := earlier.search(ctx, setup.Machine(), proofFactor*MaxStates)
 		if r.Ended != explore.Exhausted {
-			return fmt.Errorf("setup %s of the table: %s", setup.Words(), r.Summary())
+			return fmt.Errorf("setup %s of the table: %s", setup.Label(), r.Summary())
 		}
 		b.WriteString(PrintInTable(setup, r))
 	}
@@ -64,7 +66,7 @@ func writeTable(ctx context.Context, b *strings.Builder, s *engine.Scenario) err
 			r = earlier.search(ctx, m, proofFactor*MaxStates)
 		}
 		if r.Ended != explore.Exhausted && r.Ended != explore.Bounded {
-			return fmt.Errorf("setup %s of the grid: %s", cell.Setup.Words(), r.Summary())
+			return fmt.Errorf("setup %s of the grid: %s", cell.Setup.Label(), r.Summary())
 		}
 		b.WriteString(PrintInTable(cell.Setup, r))
 	}

@@ -28,7 +28,7 @@ func NewOutcome(v *verdict.Verdict) *Outcome {
 		return nil
 	}
 	run := v.Run()
-	return &Outcome{Now: run.Extended.At(run.At.Step), End: v.End()}
+	return &Outcome{Now: run.Extended.OutcomeAt(run.Address.Step), End: v.End()}
 }
 
 // NewVerdict returns the run's own box, or nil for nil.
@@ -61,7 +61,7 @@ func newOutlook(v *verdict.Verdict, link string) *Outlook {
 		j.Steps = new(len(o.Counterexample))
 		j.Shortest = new(o.IsShortest)
 		j.Link = failureLink(failure, link)
-		_ = engine.Contain(func() { // if the view of that state fails, its page says so
+		_ = engine.CatchPanic(func() { // if the view of that state fails, its page says so
 			at := addressUpToStep(failure)
 			view := engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step)
 			j.StampedLink = serverPrefix(link, failure) + at.Stamped(view.Digest()).String()

@@ -156,7 +156,7 @@ func Unjudged(at address.Address, run *analysis.Run, link string) Run {
 	return j
 }
 
-func enabledEventJSON(c engine.Choice) Enabled {
+func enabledEventJSON(c engine.CandidateEvent) Enabled {
 	return Enabled{c.Event.Event, c.Event.Code, c.Words.Sentence}
 }
 
@@ -166,7 +166,7 @@ func secondRunJSON(at address.Address, run *analysis.Run) *Second {
 	there := run.Second.Trace.View(at.Step)
 	j := &Second{
 		Setup: at.Second.All(), Name: NameOf(at.Second), Status: run.Second.Status(), Violated: []Violated{}, Cells: []Differs{},
-		Link: at.Alone(true).Stamped(there.Digest()).String(), Digest: there.Digest(),
+		Link: at.SingleRun(true).Stamped(there.Digest()).String(), Digest: there.Digest(),
 	}
 	said := map[string]bool{}
 	for n := range at.Step + 1 {
@@ -204,8 +204,8 @@ func NewStep(trace engine.Trace, n int) Step {
 		Changes: Some(trace.ChangesWithAliases(n)), Log: Some(step.Effects.Log), Properties: []Property{},
 	}
 	j.Messages, j.Traffic = messagesOfStep(trace, n)
-	for _, v := range step.Verdicts {
-		j.Properties = append(j.Properties, Property{v.Property, v.Outcome, v.Reason})
+	for _, v := range step.Properties {
+		j.Properties = append(j.Properties, Property{v.Property, v.Result, v.Reason})
 	}
 	return j
 }

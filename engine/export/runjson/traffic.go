@@ -19,7 +19,7 @@ func newPassage(t engine.Transit, sent int) Passage {
 // messagesOfStep returns the messages that step n sends to a known receiver, and all that it does
 // with messages.
 func messagesOfStep(trace engine.Trace, n int) (sent []engine.Message, traffic []Passage) {
-	for _, p := range trace.Passages(n) {
+	for _, p := range trace.MessageEvents(n) {
 		if p.Leaves() && p.From != "" && p.To != "" {
 			sent = append(sent, p.Message)
 		}

@@ -39,10 +39,10 @@ func TestRecoveryEndsDivergence(t *testing.T) {
 		"hdds-16092?v=log.delete&e=a1.a1.a2.a2.a3.a3.c1.st1.w1.v1.en1.rs1.a1.c1.v1",
 	} {
 		f := extendedRunOf(t, link)
-		if f.End != analysis.Healed || f.Replicas().At(f.Marks.Failure).Relation() != replicas.Diverged {
+		if f.End != analysis.Recovered || f.Replicas().At(f.Landmarks.Failure).Relation() != replicas.Diverged {
 			t.Fatalf("%s does not diverge and recover", link)
 		}
-		for n := f.Marks.Healed; n <= f.Trace.Len(); n++ {
+		for n := f.Landmarks.Recovered; n <= f.Trace.Len(); n++ {
 			if now := f.Replicas().At(n); now.Relation() >= replicas.Conflict {
 				t.Errorf("%s has recovered at step %d, but: %s", link, n, now.Sentence())
 			}

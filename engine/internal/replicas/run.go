@@ -32,7 +32,7 @@ type Step struct {
 func OfTrace(s *engine.Scenario, t engine.Trace, recovered ...int) *Run {
 	r := &Run{}
 	if drawer, ok := t.Machine.(engine.Drawer); ok && t.ComparesReplicas() {
-		_ = engine.Contain(func() { r.steps = compareSteps(s, drawer, t.Steps, recovered) }) // the page that draws that step reports it
+		_ = engine.CatchPanic(func() { r.steps = compareSteps(s, drawer, t.Steps, recovered) }) // the page that draws that step reports it
 	}
 	r.settledFrom = r.findSettledStep()
 	return r

@@ -76,8 +76,8 @@ var chunkNames = [...]string{"absent", "good", "corrupt", "missing", "missing"}
 
 func (c Chunk) String() string { return chunkNames[c] }
 
-// Listed reports whether the metadata of the block has the chunk.
-func (c Chunk) Listed() bool { return c != ChunkAbsent }
+// InMetadata reports whether the metadata of the block has the chunk.
+func (c Chunk) InMetadata() bool { return c != ChunkAbsent }
 
 // indexSet is a set of chunks or of blocks, with one bit for each.
 type indexSet uint8

@@ -69,7 +69,7 @@ func (r *Reconciliation) takeFromWorklist(b int8) indexSet {
 func (r *Reconciliation) seekReadableChunk(own *Replica, log *Teller) {
 	for r.Repair.Left != 0 {
 		i := r.Repair.Left.lowest()
-		if i%ChunksPerBlock > 0 && !own.Chunks[i-1].Listed() {
+		if i%ChunksPerBlock > 0 && !own.Chunks[i-1].InMetadata() {
 			r.Skip &^= r.Repair.Left
 			r.Repair.Left = 0
 			r.Repair.Hole = true

@@ -63,7 +63,7 @@ func OneBlock(l Layout, block int8, state ReplicaState, origin int8) Replica {
 func (r *Replica) Damage(chunk int8, to Chunk) {
 	r.Chunks[chunk] = to
 	for i := chunk + 1; to == ChunkMissing && i%ChunksPerBlock != 0; i++ {
-		if r.Chunks[i].Listed() {
+		if r.Chunks[i].InMetadata() {
 			r.Chunks[i] = ChunkMissing
 		}
 	}
@@ -77,7 +77,7 @@ func (r *Replica) fileEndsBefore(chunk int8) bool {
 // LoseFile deletes the file of a block; its metadata stays.
 func (r *Replica) LoseFile(block int8) {
 	for i := block * ChunksPerBlock; i < (block+1)*ChunksPerBlock; i++ {
-		if r.Chunks[i].Listed() {
+		if r.Chunks[i].InMetadata() {
 			r.Chunks[i] = ChunkGone
 		}
 	}
@@ -99,7 +99,7 @@ func (r *Replica) writeChunk(chunk int8) {
 func (r *Replica) listedChunks(block int8) indexSet {
 	var s indexSet
 	for i := block * ChunksPerBlock; i < (block+1)*ChunksPerBlock; i++ {
-		if r.Chunks[i].Listed() {
+		if r.Chunks[i].InMetadata() {
 			s.add(i)
 		}
 	}
@@ -114,7 +114,7 @@ func (r *Replica) HasBlock(block int8) bool { return r.listedChunks(block) != 0 
 func (r *Replica) Held(l Layout) int8 {
 	held := l.First - 1
 	for i := range l.Chunks() {
-		if !r.Chunks[i].Listed() {
+		if !r.Chunks[i].InMetadata() {
 			break
 		}
 		if i%l.PerCommit == l.PerCommit-1 {
@@ -140,7 +140,7 @@ func (r *Replica) Claimed(l Layout) int8 {
 // good is set, a damaged chunk counts as lacking.
 func (r *Replica) NotHeld(l Layout, good bool) int8 {
 	for i := range r.Claimed(l) {
-		if !r.Chunks[i].Listed() || good && r.Chunks[i] != ChunkGood {
+		if !r.Chunks[i].InMetadata() || good && r.Chunks[i] != ChunkGood {
 			return i
 		}
 	}

@@ -50,7 +50,7 @@ func (d *Datanode) draw(r *Rules, label CommandLabel, flag func(Place, Command) 
 	return w
 }
 
-var placeLooks = [placeCount]scene.Look{Waiting: scene.Held, Running: scene.Memory, Dropping: scene.Deleted}
+var placeLooks = [placeCount]scene.Look{Waiting: scene.Blocked, Running: scene.Memory, Dropping: scene.Deleted}
 
 // Item draws one more command, such as one that was dropped, with an ID of its own.
 func (d *CommandDrawing) Item(c Command, look scene.Look) scene.Item {

@@ -14,7 +14,7 @@ type Tree struct {
 func (r *Replica) treeFromMetadata() Tree {
 	var t Tree
 	for i := range int8(MaxChunks) {
-		if r.Chunks[i].Listed() {
+		if r.Chunks[i].InMetadata() {
 			t.addHealthyChunk(i)
 		}
 	}

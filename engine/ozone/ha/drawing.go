@@ -50,10 +50,10 @@ func (i *Install) Draw(r *Rules, flag scene.Flag) scene.Place {
 		item.Text = "idle"
 	case Queued:
 		item.Text = "requested"
-		item.Look = scene.Held
+		item.Look = scene.Blocked
 	case Downloaded:
 		item.Text = "downloaded"
-		item.Look = scene.Held
+		item.Look = scene.Blocked
 	case Failed:
 		item.Text = "NullPointerException"
 	case Unavailable:

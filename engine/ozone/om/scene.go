@@ -38,7 +38,7 @@ func (o *OM) entryLook(i, last int8) scene.Look {
 	case i <= o.Applied:
 		return scene.Applied
 	case o.Waiting && i == o.Applied+1:
-		return scene.Held
+		return scene.Blocked
 	case i > last:
 		return scene.Absent
 	}
@@ -67,7 +67,7 @@ func (o *OM) QueuePlaces(r *Rules, rows int) []scene.Place {
 	look := scene.Memory
 	hint := ""
 	if why := o.flushBlockedLabel(r); why != "" {
-		look = scene.Held
+		look = scene.Blocked
 		hint = why
 	}
 	flushing := d.Queue(PlaceFlushing, "Flush", "buffer/ready", look, indexRange(o.Flushed+1, o.Swapped))
@@ -191,7 +191,7 @@ func (o *OM) ResponsePlace(r *Rules, i int8) scene.Place {
 	switch {
 	case o.Waiting && i == o.Applied+1:
 		item.Text = "waits for " + countText(int(o.ToGo), "flush", "flushes")
-		item.Look = scene.Held
+		item.Look = scene.Blocked
 		if o.ToGo == 0 {
 			item.Text = "wait is over"
 		}

@@ -10,7 +10,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/internal/replicas"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // Width is the width of a band in SVG units. The browser stretches it to fit.
@@ -83,7 +83,7 @@ type Band struct {
 func OfTrace(s *engine.Scenario, t engine.Trace) *Band {
 	b := &Band{trace: t, replicas: replicas.OfTrace(s, t), lastStep: t.Len(), isChecked: analysis.IsChecked(s, t)}
 	for n := range t.Steps {
-		if t.Steps[n].HasViolation() && !recording.Of(s).MayLackViolation() {
+		if t.Steps[n].HasViolation() && !traceinfo.Of(s).MayLackViolation() {
 			b.addStep(n, moodFailed, "")
 		} else {
 			b.addComparedStep(n)
@@ -99,12 +99,12 @@ func OfOutcomes(f *analysis.ExtendedRun, last int) *Band {
 	failures := b.nameFailures(f)
 	convergence := f.Convergence()
 	// If the model compares no replicas, they cannot converge. A run that a fix has saved then ends with "no failure".
-	showsGoodEnd := !f.Trace.ComparesReplicas() && f.Marks.Acts >= 0 && f.EndsWell()
+	showsGoodEnd := !f.Trace.ComparesReplicas() && f.Landmarks.Acts >= 0 && f.EndsWell()
 	for n := range min(last, f.Trace.Len()) + 1 {
-		switch outcome := f.At(n); {
+		switch outcome := f.OutcomeAt(n); {
 		case outcome == analysis.Failed:
 			b.addStep(n, moodFailed, failures[n])
-		case outcome == analysis.Healed:
+		case outcome == analysis.Recovered:
 			b.addStep(n, moodRecovered, "")
 		case convergence >= 0 && n >= convergence:
 			b.addStep(n, moodConverged, "")

@@ -9,10 +9,10 @@ import (
 
 	"interleave/engine/analysis"
 	"interleave/engine/internal/cssnumber"
-	"interleave/engine/recording"
 	"interleave/engine/render/diagram"
 	"interleave/engine/render/textwidth"
 	"interleave/engine/sentences"
+	"interleave/engine/traceinfo"
 )
 
 // Banner is the block of text above the diagram: a headline, and what a page adds to it. Only Name is required.
@@ -48,8 +48,8 @@ func (com Commentary) Banner(drawn *diagram.Diagram) Banner {
 	default:
 		b.Headline = com.Headline(drawn.Scene)
 	}
-	b.Text = sentences.Spell(s, b.Text)
-	b.Line = sentences.Spell(s, b.Line)
+	b.Text = sentences.HumanizeSettings(s, b.Text)
+	b.Line = sentences.HumanizeSettings(s, b.Line)
 	b.Diagram = drawn
 	if com.Step == 0 {
 		b.Premise = s.Premise
@@ -80,25 +80,25 @@ func (com Commentary) Event() string {
 	return com.capitalize(com.extended().Headline(com.Step))
 }
 
-// Capitalize prepares a clause for a page with [sentences.Spell]. It capitalizes the first letter, unless the
+// Capitalize prepares a clause for a page with [sentences.HumanizeSettings]. It capitalizes the first letter, unless the
 // clause begins with the title of a component, such as "om2".
 func (com Commentary) Capitalize(clause string) string { return com.capitalize(clause) }
 
 // DescribeLaterFailure returns a sentence such as "This run fails later, at step 15." if a model's run first fails at
 // one of its own steps after the step shown. Otherwise it returns "".
 func (com Commentary) DescribeLaterFailure() string {
-	if f := com.extended(); f != nil && com.Step < f.Marks.Failure && f.Marks.Failure <= f.Own {
-		return fmt.Sprintf("This run fails later, at step %d.", f.Marks.Failure)
+	if f := com.extended(); f != nil && com.Step < f.Landmarks.Failure && f.Landmarks.Failure <= f.StepsBeforeTail {
+		return fmt.Sprintf("This run fails later, at step %d.", f.Landmarks.Failure)
 	}
 	return ""
 }
 
 // describeStart returns the headline of step 0 in a run of the given length.
 func (com Commentary) describeStart(length int) string {
-	if length == 0 && com.saved == nil && recording.Of(com.scenario()).Origin.CanBranch() {
+	if length == 0 && com.saved == nil && traceinfo.Of(com.scenario()).Origin.CanBranch() {
 		return "Choose what happens first"
 	}
-	if name := recording.Of(com.scenario()).StartName; name != "" {
+	if name := traceinfo.Of(com.scenario()).StartName; name != "" {
 		return sentences.Capitalize(name) + " in the file"
 	}
 	return "The start: nothing has happened yet"

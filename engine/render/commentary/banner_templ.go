@@ -11,7 +11,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import (
 	"interleave/engine/render/diagram"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 )
 
 // Render draws the headline. It needs the style sheets headline.css, limit.css and play.css.
@@ -468,7 +468,7 @@ func (h Headline) mark() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if h.Tone == fix.Bad {
+		if h.Tone == assess.Bad {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 39, "<span class=\"sr\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

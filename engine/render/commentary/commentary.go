@@ -11,7 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/render/timeline"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict"
 )
@@ -34,7 +34,7 @@ type Commentary struct {
 // New returns the commentary of a judged run, at the step that its address shows. It has no timeline.
 func New(v *verdict.Verdict) Commentary {
 	run := v.Run()
-	step := min(run.At.Step+run.At.Tail, run.Extended.Trace.Len())
+	step := min(run.Address.Step+run.Address.Tail, run.Extended.Trace.Len())
 	return Commentary{Result: run, Verdict: v, Step: step, IsOwn: v.IsOwnRun}
 }
 
@@ -45,12 +45,12 @@ func (com Commentary) WithTimeline(run *timeline.Run) Commentary {
 }
 
 func (com Commentary) extended() *analysis.ExtendedRun { return com.Result.Extended }
-func (com Commentary) scenario() *engine.Scenario      { return com.Result.At.Scenario }
+func (com Commentary) scenario() *engine.Scenario      { return com.Result.Address.Scenario }
 
 // lastStep returns the step at which the story ends.
 func (com Commentary) lastStep() int {
 	if com.IsOwn && com.saved == nil {
-		return com.extended().Own
+		return com.extended().StepsBeforeTail
 	}
 	return min(com.extended().Trace.Len(), address.MaxEvents)
 }
@@ -70,15 +70,15 @@ func splitPremise(text string) (purpose, guarantee string) {
 	return "", text
 }
 
-// capitalize prepares a clause for a page with [sentences.Spell]. It capitalizes the first letter, unless the clause
+// capitalize prepares a clause for a page with [sentences.HumanizeSettings]. It capitalizes the first letter, unless the clause
 // begins with the title of a component, such as "om2".
 func (com Commentary) capitalize(clause string) string {
 	s := com.scenario()
-	clause = sentences.Spell(s, clause)
+	clause = sentences.HumanizeSettings(s, clause)
 	if slices.ContainsFunc(s.Components, func(c engine.Component) bool { return strings.HasPrefix(clause, s.TitleOf(c.Key)) }) {
 		return clause
 	}
 	return sentences.Capitalize(clause)
 }
 
-var tones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
+var tones = map[analysis.Sign]assess.Tone{analysis.Good: assess.Good, analysis.Warning: assess.Warning, analysis.Bad: assess.Bad}

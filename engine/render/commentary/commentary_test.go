@@ -14,7 +14,7 @@ import (
 	"interleave/engine/enginetest"
 	"interleave/engine/render/commentary"
 	"interleave/engine/render/timeline"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/scene"
 	"interleave/engine/verdict"
 	"interleave/scenarios"
@@ -32,8 +32,8 @@ func parse(t *testing.T, link string) address.Address {
 	return at
 }
 
-func tell(source analysis.Source, at address.Address) commentary.Commentary {
-	result := analysis.Analyze(source, at)
+func tell(backend analysis.Backend, at address.Address) commentary.Commentary {
+	result := analysis.Analyze(backend, at)
 	n := commentary.New(verdict.OfEnding(result)).WithTimeline(timeline.OfExtendedRun(result.Extended))
 	n.IsOwn = at.Preset == ""
 	return n
@@ -113,14 +113,14 @@ func TestOnlyAFailureOrAFixIsExplained(t *testing.T) {
 }
 
 func TestHeadline(t *testing.T) {
-	for link, tone := range map[string]fix.Tone{ // of an outcome; "" for an event
+	for link, tone := range map[string]assess.Tone{ // of an outcome; "" for an event
 		"hdds-16810?k=3&p=report":                      "",
-		"hdds-16810?k=12&p=report":                     fix.Bad,
+		"hdds-16810?k=12&p=report":                     assess.Bad,
 		"hdds-16810?k=13&p=report":                     "",
-		"hdds-16810?p=report":                          fix.Bad,
+		"hdds-16810?p=report":                          assess.Bad,
 		"hdds-17579?p=report":                          "", // it has recovered
-		"hdds-17458?a=99&p=control-together":           fix.Good,
-		"hdds-17458?v=om1.wait.om2.wait&a=99&p=report": fix.Good,
+		"hdds-17458?a=99&p=control-together":           assess.Good,
+		"hdds-17458?v=om1.wait.om2.wait&a=99&p=report": assess.Good,
 	} {
 		n := tell(nil, parse(t, link))
 		h := n.Headline(scene.Scene{})
@@ -138,7 +138,7 @@ func TestHeadline(t *testing.T) {
 		if !h.IsOutcome && h.Text != event {
 			t.Errorf("%s: the headline is %q, want the event %q", link, h.Text, event)
 		}
-		if n.Step == f.Marks.Failure && h.Line != n.Result.Summarize(n.Step).Impact {
+		if n.Step == f.Landmarks.Failure && h.Line != n.Result.Summarize(n.Step).Impact {
 			t.Errorf("%s: %q is not the impact", link, h.Line)
 		}
 	}
@@ -150,11 +150,11 @@ func TestRows(t *testing.T) {
 		"hdds-17458?e=a1.a1.a1.a2": {3, 4}, // a reader's run ends at its last event, though that is routine
 		"hdds-17458":               nil,
 	} {
-		if got := tell(analysis.Replaying(), parse(t, link)).Facts().Steps; !slices.Equal(got, want) {
+		if got := tell(analysis.ReplayOnly(), parse(t, link)).Facts().Steps; !slices.Equal(got, want) {
 			t.Errorf("%s has rows at %v, want %v", link, got, want)
 		}
 	}
-	long := tell(analysis.Replaying(), parse(t, "hdds-17458?v=pause.on&k=200&p=report&e=p2"+strings.Repeat(".p1.u1", 200))).Facts().Steps
+	long := tell(analysis.ReplayOnly(), parse(t, "hdds-17458?v=pause.on&k=200&p=report&e=p2"+strings.Repeat(".p1.u1", 200))).Facts().Steps
 	if len(long) > 52 || !slices.Contains(long, 15) || !slices.Contains(long, 200) {
 		t.Errorf("a long run at step 200 has rows at %v, want its failure and those nearby", long)
 	}
@@ -169,9 +169,9 @@ func TestStoriesOfAllPresets(t *testing.T) {
 		}
 		for _, preset := range s.Presets {
 			link := s.ID + "?a=999&p=" + preset.Name
-			n := tell(analysis.Replaying(), parse(t, link))
+			n := tell(analysis.ReplayOnly(), parse(t, link))
 			facts := n.Facts()
-			if fails := n.Result.Extended.Marks.Failure >= 0; fails != (facts.Why != "") || fails != slices.Contains(facts.Looks, "failure") {
+			if fails := n.Result.Extended.Landmarks.Failure >= 0; fails != (facts.Why != "") || fails != slices.Contains(facts.Looks, "failure") {
 				t.Errorf("%s: fails %v, but has the why %q and the rows %q", link, fails, facts.Why, facts.Looks)
 			}
 			for _, o := range n.Outcomes() {
@@ -197,7 +197,7 @@ func TestStoryHasNoFiller(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		n := tell(analysis.Replaying(), at)
+		n := tell(analysis.ReplayOnly(), at)
 		facts := n.Facts()
 		note := "the patch. An OM"
 		if facts.Why != mechanic || !strings.HasPrefix(facts.Patch, note) || n.Headline(scene.Scene{}).Line != s.Impact {
@@ -215,7 +215,7 @@ func TestOnlyAModelThatChecksItsDataRecovers(t *testing.T) {
 		t.Fatal(err)
 	}
 	for want, at := range map[bool]address.Address{true: parse(t, link), false: at} {
-		facts := tell(analysis.Replaying(), at).Facts()
+		facts := tell(analysis.ReplayOnly(), at).Facts()
 		if row := slices.Index(facts.Looks, "recovered"); row < 0 || strings.Contains(facts.Texts[row], "recovered") != want {
 			t.Errorf("the rows are %q, want a recovery: %v", facts.Texts, want)
 		}

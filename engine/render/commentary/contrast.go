@@ -61,7 +61,7 @@ func isOtherProblem(run *analysis.Result, property string, step int) bool {
 
 // describeMissingPatches says which nodes of a partial upgrade still need the patch for this run to pass, or returns "".
 func (com Commentary) describeMissingPatches() string {
-	if com.extended().Own > maxVariantEvents || com.hasOtherVersion() {
+	if com.extended().StepsBeforeTail > maxVariantEvents || com.hasOtherVersion() {
 		// With another fix on some node, the patch may not be what is missing.
 		return ""
 	}
@@ -88,4 +88,6 @@ func (com Commentary) joinTitles(components []string) string {
 	return sentences.JoinWithAnd(titles)
 }
 
-func (com Commentary) spell(clause string) string { return sentences.Spell(com.scenario(), clause) }
+func (com Commentary) spell(clause string) string {
+	return sentences.HumanizeSettings(com.scenario(), clause)
+}

@@ -163,14 +163,14 @@ func (com Commentary) boxWithoutFix() (box verdict.Box, name string, ok bool) {
 	if box.Setup == own || !box.HasValidOrder {
 		return box, "", false
 	}
-	f := box.Of.Extended
+	f := box.Result.Extended
 	hasEnded := f.Stop == analysis.AtRest || f.Stop == analysis.InLoop
-	return box, name, hasEnded && f.End != analysis.Unfit
+	return box, name, hasEnded && f.End != analysis.Infeasible
 }
 
 // compareWith adds the dashed line if a replica ends lower in the run of a box. The lowest replicas become the main ones.
 func (c *convergence) compareWith(box verdict.Box, name string) {
-	other := box.Of.Extended
+	other := box.Result.Extended
 	lowest := c.joined.Value
 	for i, node := range c.nodes {
 		value, isNumber := curve.Parse(other.Counter().Last().Of(node))

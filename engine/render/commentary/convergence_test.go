@@ -30,7 +30,7 @@ const (
 )
 
 func tellPrepared(t *testing.T, link string) commentary.Commentary {
-	n := tell(analysis.Replaying(), parse(t, link))
+	n := tell(analysis.ReplayOnly(), parse(t, link))
 	n.IsOwn = false
 	return n
 }
@@ -112,7 +112,7 @@ func testCurves(t *testing.T, randomRuns int) {
 		for _, p := range s.Presets {
 			at := parse(t, id+"?p="+p.Name)
 			patched, _ := compare.WithRole(at.Setup, engine.SetupPatched)
-			runs = append(runs, at, at.Under(patched))
+			runs = append(runs, at, at.WithSetup(patched))
 		}
 		random := rand.New(rand.NewPCG(5, 6))
 		for range randomRuns {
@@ -120,10 +120,10 @@ func testCurves(t *testing.T, randomRuns int) {
 		}
 		counts := map[bool]int{}
 		for _, at := range runs {
-			n := tell(analysis.Replaying(), at)
+			n := tell(analysis.ReplayOnly(), at)
 			f := n.Result.Extended
 			counts[checkCurve(t, n, key)]++
-			own := tell(analysis.Replaying(), f.StepInto(at, f.Trace.Len()))
+			own := tell(analysis.ReplayOnly(), f.AddressAt(at, f.Trace.Len()))
 			own.IsOwn = true
 			counts[checkCurve(t, own, key)]++
 		}
@@ -151,13 +151,13 @@ func replayCounter(f *analysis.ExtendedRun, key string) map[string][]string {
 func checkCurve(t *testing.T, n commentary.Commentary, key string) bool {
 	t.Helper()
 	f := n.Result.Extended
-	link := n.Result.At.String()
+	link := n.Result.Address.String()
 	last := f.Trace.Len()
 	if n.IsOwn {
-		last = f.Own
+		last = f.StepsBeforeTail
 	}
 	drawn, _, ok := n.Curve()
-	if ok && (!f.HasConverged(last) || f.Marks.Failure >= 0) {
+	if ok && (!f.HasConverged(last) || f.Landmarks.Failure >= 0) {
 		t.Errorf("%s has a curve, but has not converged", link)
 	}
 	if !ok && !f.HasConverged(last) {
@@ -221,13 +221,13 @@ func checkDashed(t *testing.T, n commentary.Commentary, drawn curve.Curve, key s
 	if strings.Contains(drawn.Dashed.Label[0], "patch alone") {
 		box = n.Verdict.Boxes[1]
 	}
-	values := replayCounter(box.Of.Extended, key)
+	values := replayCounter(box.Result.Extended, key)
 	for _, name := range mainNames(drawn) {
 		if got, want := fmt.Sprint(drawn.Dashed.Value), values[name][len(values[name])-1]; got != want {
-			t.Errorf("%s: the dashed line has %s end at %s, but its replay ends at %s", n.Result.At, name, got, want)
+			t.Errorf("%s: the dashed line has %s end at %s, but its replay ends at %s", n.Result.Address, name, got, want)
 		}
 	}
 	if drawn.Dashed.Value >= drawn.Joined.Value {
-		t.Errorf("%s: the dashed line is at %v, want it below %v", n.Result.At, drawn.Dashed.Value, drawn.Joined.Value)
+		t.Errorf("%s: the dashed line is at %v, want it below %v", n.Result.Address, drawn.Dashed.Value, drawn.Joined.Value)
 	}
 }

@@ -6,8 +6,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/answer"
 	"interleave/engine/compare"
+	"interleave/engine/patchspec"
 )
 
 // An explanation is the part of the story below the events. It appears once the run has failed, or has come to a good
@@ -61,11 +61,11 @@ func (com Commentary) explain() *explanation {
 // failure counts too if it is inevitable.
 func (com Commentary) FailureStep() int {
 	f := com.extended()
-	isDue := !com.IsOwn && com.Step >= com.presetEnd() && f.At(com.Step) == analysis.Decided
-	if f.Marks.Failure > com.Step && !isDue {
+	isDue := !com.IsOwn && com.Step >= com.presetEnd() && f.OutcomeAt(com.Step) == analysis.Inevitable
+	if f.Landmarks.Failure > com.Step && !isDue {
 		return -1
 	}
-	failure := f.Marks.Failure
+	failure := f.Landmarks.Failure
 	for _, e := range com.Timeline.Events {
 		if e.Look() == "failure" && e.Step <= com.Step {
 			failure = e.Step
@@ -77,7 +77,7 @@ func (com Commentary) FailureStep() int {
 func (com Commentary) explainFailure() *explanation {
 	s := com.Result.Summarize(com.FailureStep())
 	e := &explanation{why: s.Why, failure: s.Step, limit: limitLabel(com.scenario(), s.Limit)}
-	patched := com.Result.UnderRole(engine.SetupPatched)
+	patched := com.Result.WithRole(engine.SetupPatched)
 	if patched == nil || len(com.Verdict.Boxes) == 1 {
 		if s.IsOtherProblem {
 			e.scope = otherProblem
@@ -114,7 +114,7 @@ func limitLabel(s *engine.Scenario, preset string) string {
 		return ""
 	}
 	isOurs := slices.ContainsFunc(s.Presets, func(p engine.Preset) bool { return p.Name == preset && p.Tag() != "" })
-	if kind := answer.KindOfPreset(s.Answer, preset); isOurs && kind != answer.Limit {
+	if kind := patchspec.KindOfPreset(s.AnswerText, preset); isOurs && kind != patchspec.Limit {
 		return notInTicket
 	}
 	return "known limitation"

@@ -39,7 +39,7 @@ func (com Commentary) describeFailingOrder() string {
 	if reason := com.describeUnpatchedNodes(); reason != "" {
 		failure = reason + ", so " + com.spell(other.Risk) + "."
 	}
-	if other.At.Setup == com.Result.At.Setup {
+	if other.At.Setup == com.Result.Address.Setup {
 		return failure
 	}
 	if other.Settings == "" {
@@ -56,7 +56,7 @@ func (com Commentary) describeUnpatchedNodes() string {
 		return ""
 	}
 	var nodes []string
-	for _, p := range compare.Patches(com.Result.At.Setup) {
+	for _, p := range compare.Patches(com.Result.Address.Setup) {
 		if !p.IsOn && !slices.Contains(nodes, p.Switch.Component) {
 			nodes = append(nodes, p.Switch.Component)
 		}

@@ -44,7 +44,7 @@ func randomMixedRun(s *engine.Scenario, random *rand.Rand) address.Address {
 		}
 		choice := sw.Choices[random.IntN(len(sw.Choices))]
 		if setup, err := at.Setup.With(engine.Assignment{Key: sw.Key, Choice: choice.Key}); err == nil {
-			at = at.Under(setup)
+			at = at.WithSetup(setup)
 		}
 	}
 	return at
@@ -59,7 +59,7 @@ func compareBoxes(t *testing.T, n commentary.Commentary) (pairs int) {
 	}
 	for i, a := range boxes {
 		if (a.Outlook == nil) != n.Verdict.GivesEndings {
-			t.Errorf("%s: box %d answers another question", n.Result.At, i)
+			t.Errorf("%s: box %d answers another question", n.Result.Address, i)
 		}
 		for j, b := range boxes[:i] {
 			if !haveEqualResults(a, b) {
@@ -70,7 +70,7 @@ func compareBoxes(t *testing.T, n commentary.Commentary) (pairs int) {
 			pairs++
 			if !hasSameSign || words[i].Label != words[j].Label {
 				t.Errorf("%s (endings: %v) has %q beside %q, want the same sign and label",
-					n.Result.At, n.Verdict.GivesEndings, words[j], words[i])
+					n.Result.Address, n.Verdict.GivesEndings, words[j], words[i])
 			}
 		}
 	}
@@ -95,8 +95,8 @@ func describeSearch(box verdict.Box) string {
 
 // endAlike reports whether two runs come to the same state, after violating the same properties.
 func endAlike(a, b verdict.Box) bool {
-	x := a.Of.Extended
-	y := b.Of.Extended
+	x := a.Result.Extended
+	y := b.Result.Extended
 	isSameEnd := x.End == y.End && x.Trace.Steps[x.Trace.Len()].State == y.Trace.Steps[y.Trace.Len()].State
 	return isSameEnd && slices.Equal(violations(x.Trace), violations(y.Trace))
 }
@@ -104,7 +104,7 @@ func endAlike(a, b verdict.Box) bool {
 func violations(t engine.Trace) (properties []string) {
 	for step := range t.Steps {
 		for _, v := range t.Breaks(step) {
-			if v.Defect() {
+			if v.IsRequiredViolation() {
 				properties = append(properties, v.Property)
 			}
 		}
@@ -119,11 +119,11 @@ func checkWarning(t *testing.T, n commentary.Commentary) {
 		return
 	}
 	if sign := n.Outcomes()[0].Sign; sign != analysis.Bad && sign != analysis.Warning {
-		t.Errorf("%s warns, although there is nothing to cure: %v", n.Result.At, n.Outcomes()[0])
+		t.Errorf("%s warns, although there is nothing to cure: %v", n.Result.Address, n.Outcomes()[0])
 	}
-	failing := analysis.Analyze(analysis.Replaying(), order)
-	if failing.Extended.Marks.Failure < 0 || failing.UnderRole(engine.SetupPatched).Extended.Marks.Failure >= 0 {
-		t.Errorf("%s warns of %s, which must fail, and pass with the whole patch", n.Result.At, order)
+	failing := analysis.Analyze(analysis.ReplayOnly(), order)
+	if failing.Extended.Landmarks.Failure < 0 || failing.WithRole(engine.SetupPatched).Extended.Landmarks.Failure >= 0 {
+		t.Errorf("%s warns of %s, which must fail, and pass with the whole patch", n.Result.Address, order)
 	}
 }
 

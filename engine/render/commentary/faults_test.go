@@ -35,7 +35,7 @@ func TestFaultLeavesTheVerdict(t *testing.T) {
 		}
 	}
 	for _, link := range []string{"hdds-17458?p=install", "hdds-16092?p=answer-only"} {
-		if got := tell(nil, parse(t, link)).Result.Extended.End; got != analysis.Healed {
+		if got := tell(nil, parse(t, link)).Result.Extended.End; got != analysis.Recovered {
 			t.Errorf("%s ends as %s, want a recovery", link, got)
 		}
 	}
@@ -74,8 +74,8 @@ func TestRunSaysWhatItWaitsFor(t *testing.T) {
 		if n.Facts().IsExplained {
 			t.Errorf("%s: the last step explains a failure, want no explanation", link)
 		}
-		if f.Marks.Failure >= 0 {
-			t.Errorf("%s: the run fails at step %d, want no failure", link, f.Marks.Failure)
+		if f.Landmarks.Failure >= 0 {
+			t.Errorf("%s: the run fails at step %d, want no failure", link, f.Landmarks.Failure)
 		}
 	}
 }
@@ -155,18 +155,18 @@ func TestOwnRunEndsUnderItsOutcome(t *testing.T) {
 
 func TestWaitIsNoFailure(t *testing.T) {
 	at := parse(t, pausedWhileWaiting)
-	end := analysis.Analyze(nil, at).Extended.StepInto(at, 99)
-	if a := analysis.Analyze(nil, end); a.Extended.End != analysis.Well || a.Run().Status() != analysis.Clean {
-		t.Errorf("the run is %s and %s, want %s and %s", a.Extended.End, a.Run().Status(), analysis.Well, analysis.Clean)
+	end := analysis.Analyze(nil, at).Extended.AddressAt(at, 99)
+	if a := analysis.Analyze(nil, end); a.Extended.End != analysis.OK || a.Run().Status() != analysis.Clean {
+		t.Errorf("the run is %s and %s, want %s and %s", a.Extended.End, a.Run().Status(), analysis.OK, analysis.Clean)
 	}
 	last := len(end.Schedule) - 1
 	if analysis.Analyze(nil, end).Run().Peek(last, end.Schedule[last]).HasViolation() {
 		t.Error("the button of the last event announces a violation")
 	}
 	resumed := parse(t, pausedWhileWaiting+".u2")
-	if a := analysis.Analyze(nil, resumed); a.Outlook().Failure != analysis.FailureImpossible || a.Extended.At(5) != analysis.Well {
+	if a := analysis.Analyze(nil, resumed); a.Outlook().Failure != analysis.FailureImpossible || a.Extended.OutcomeAt(5) != analysis.OK {
 		t.Errorf("after resuming, a failure is %s, and the pause is %s; want %s and %s",
-			a.Outlook().Failure, a.Extended.At(5), analysis.FailureImpossible, analysis.Well)
+			a.Outlook().Failure, a.Extended.OutcomeAt(5), analysis.FailureImpossible, analysis.OK)
 	}
 }
 

@@ -88,7 +88,7 @@ func (com Commentary) essentialSteps(c *convergence, rows []row) []int {
 // unpatchedCause returns the step of the event that causes the failure of the unpatched run, or -1. It is also -1 if
 // this run has another event at that step.
 func (com Commentary) unpatchedCause() int {
-	unpatched := com.Verdict.Boxes[0].Of
+	unpatched := com.Verdict.Boxes[0].Result
 	if unpatched == nil {
 		return -1
 	}
@@ -131,7 +131,7 @@ func (s story) countFolded(folds ...fold) (count int) {
 // FoldTimeline returns a timeline of the story's run as a page draws it. A run that a page has continued has the key
 // events of several runs, so it numbers and labels only those that the story keeps.
 func (com Commentary) FoldTimeline(run *timeline.Run) *timeline.Run {
-	if com.Result.At.Look.Continues == "" {
+	if com.Result.Address.Display.Continues == "" {
 		return run
 	}
 	c := com.convergence()

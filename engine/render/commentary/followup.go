@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/answer"
+	"interleave/engine/patchspec"
 	"interleave/engine/verdict/patch"
 )
 
@@ -99,6 +99,6 @@ func (com Commentary) explainFollowUp() *explanation {
 
 // IsStatedLimit reports whether the run's failure is a limit of the patch that the ticket states.
 func (com Commentary) IsStatedLimit() bool {
-	preset := com.Result.Summarize(com.extended().Marks.Failure).Limit
-	return preset != "" && answer.KindOfPreset(com.scenario().Answer, preset) == answer.Limit
+	preset := com.Result.Summarize(com.extended().Landmarks.Failure).Limit
+	return preset != "" && patchspec.KindOfPreset(com.scenario().AnswerText, preset) == patchspec.Limit
 }

@@ -9,7 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/internal/carry"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/scene"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict"
@@ -29,7 +29,7 @@ type Headline struct {
 	// IsOutcome means that Text states the run's outcome, and Tone and Mark apply to Text. Otherwise Text describes the
 	// event, and Tone and Mark apply to Line.
 	IsOutcome bool
-	Tone      fix.Tone
+	Tone      assess.Tone
 	Mark      string
 	IsDense   bool // the text of the run's failure needs a smaller font, so all steps of the run use that font
 	IsWin     bool // a reader has caused the ticket's failure. The step page ignores it: only a task has a goal
@@ -44,8 +44,8 @@ func (com Commentary) Headline(drawn scene.Scene) Headline {
 	step := com.Step
 	h := com.describeState(drawn.Outlook)
 	h.Text = com.caption(step)
-	h.Line = sentences.Spell(com.scenario(), h.Line)
-	h.IsDense = !com.IsOwn && f.Marks.Failure >= 0 && len(f.Now(f.Marks.Failure)) > maxLargeHeadline
+	h.Line = sentences.HumanizeSettings(com.scenario(), h.Line)
+	h.IsDense = !com.IsOwn && f.Landmarks.Failure >= 0 && len(f.Now(f.Landmarks.Failure)) > maxLargeHeadline
 	leadWith := func(outcome, below string) {
 		h.Text = strings.TrimSuffix(outcome, ".")
 		h.Line = below
@@ -54,7 +54,7 @@ func (com Commentary) Headline(drawn scene.Scene) Headline {
 
 	switch box := com.ownBox(); {
 	case step == f.Trace.Len() && com.describeFailingOrder() != "":
-		h.Tone = fix.Warning
+		h.Tone = assess.Warning
 		h.Mark = string(analysis.Warning)
 		leadWith(otherRunText, com.describeFailingOrder())
 	case com.isFinale():
@@ -70,12 +70,12 @@ func (com Commentary) Headline(drawn scene.Scene) Headline {
 	case com.failsAt(step):
 		h.IsWin = com.IsOwn && com.saved == nil && com.reproduction() != ""
 		leadWith(h.Line, cmp.Or(com.reproduction(), com.Result.Summarize(step).Impact, h.Text+"."))
-	case f.At(step) == analysis.Failed && com.consequence() != "":
+	case f.OutcomeAt(step) == analysis.Failed && com.consequence() != "":
 		leadWith(com.consequence(), h.Line)
-	case f.At(step) == analysis.Failed && com.isAtEnd():
+	case f.OutcomeAt(step) == analysis.Failed && com.isAtEnd():
 		leadWith(h.Line, h.Text+".")
 	case com.announcesConvergence():
-		h.Tone = fix.Good
+		h.Tone = assess.Good
 		h.Mark = string(analysis.Good)
 		leadWith(convergedText, h.Text+".")
 	case com.IsOwn && com.isAtEnd() && f.HasConverged(step):
@@ -114,7 +114,7 @@ func (com Commentary) announcesConvergence() bool {
 // showsFix reports whether the run's versions have taken effect, and have prevented the failure of the unpatched run.
 func (com Commentary) showsFix() bool {
 	c := com.ownBox().Conclusion
-	return com.extended().Marks.Acts >= 0 && (c.Kind == analysis.RunAvoidsBug || c.Achieved != "")
+	return com.extended().Landmarks.Acts >= 0 && (c.Kind == analysis.RunAvoidsBug || c.Achieved != "")
 }
 
 // describeAchievement returns the headline of a run for which [Commentary.showsFix] is true. If the run's last event
@@ -123,8 +123,8 @@ func (com Commentary) showsFix() bool {
 func (com Commentary) describeAchievement() string {
 	f := com.extended()
 	last := com.extended().Trace.Len()
-	if other := com.Result.UnderRole(engine.SetupUnpatched); other != nil && f.Trace.KeyEvent(last).Caption != "" {
-		if failure := other.Extended.Marks.Failure; failure > 0 && other.Extended.Schedule[failure-1] == f.Schedule[last-1] {
+	if other := com.Result.WithRole(engine.SetupUnpatched); other != nil && f.Trace.KeyEvent(last).Caption != "" {
+		if failure := other.Extended.Landmarks.Failure; failure > 0 && other.Extended.Schedule[failure-1] == f.Schedule[last-1] {
 			return com.caption(last)
 		}
 	}
@@ -150,7 +150,7 @@ func (com Commentary) hasFault() bool {
 // failsAt reports whether a failure begins at a step.
 func (com Commentary) failsAt(step int) bool {
 	f := com.extended()
-	return f.At(step) == analysis.Failed && (com.hasFlag(analysis.FlagFailure, step) || f.At(step-1) != analysis.Failed)
+	return f.OutcomeAt(step) == analysis.Failed && (com.hasFlag(analysis.FlagFailure, step) || f.OutcomeAt(step-1) != analysis.Failed)
 }
 
 // isAtEnd reports whether the step is the last step of the run's preset, where the preset's plain link opens, or the
@@ -174,7 +174,7 @@ func (com Commentary) endsOwnRun() bool {
 		return false
 	}
 	possible, _ := t.Next(com.Step)
-	return !slices.ContainsFunc(possible, func(c engine.Choice) bool { return analysis.IsRemedy(c.Event) })
+	return !slices.ContainsFunc(possible, func(c engine.CandidateEvent) bool { return analysis.IsRemedy(c.Event) })
 }
 
 // presetEnd returns the last step of the run's preset. If the run has no preset, it returns the last step of the tail.
@@ -190,7 +190,7 @@ func (com Commentary) caption(step int) string {
 	f := com.extended()
 	switch {
 	case step == 0:
-		return com.describeStart(f.Own)
+		return com.describeStart(f.StepsBeforeTail)
 	case com.isUncaptionedEffect(step):
 		return com.capitalize(f.ActsLine())
 	}
@@ -216,10 +216,10 @@ func (com Commentary) isRetry(step int) bool {
 }
 
 // isUncaptionedEffect reports whether the version takes effect at a step whose usual caption would not say so. That
-// is an [analysis.Well] step with a routine event, rather than a key event, before the end of the tail.
+// is an [analysis.OK] step with a routine event, rather than a key event, before the end of the tail.
 func (com Commentary) isUncaptionedEffect(step int) bool {
 	f := com.extended()
-	if step != f.Marks.Acts || f.At(step) != analysis.Well {
+	if step != f.Landmarks.Acts || f.OutcomeAt(step) != analysis.OK {
 		return false
 	}
 	isRoutine := com.Timeline.HasRoutine && f.Trace.KeyEvent(step).Name == ""
@@ -232,13 +232,13 @@ func (com Commentary) isUncaptionedEffect(step int) bool {
 func (com Commentary) describeRespite() string {
 	f := com.extended()
 	last := f.Trace.Len()
-	hasRecovered := 0 <= f.Marks.Healed && f.Marks.Healed <= com.Step && f.At(com.Step) != analysis.Failed
-	if !hasRecovered || f.At(last) != analysis.Failed {
+	hasRecovered := 0 <= f.Landmarks.Recovered && f.Landmarks.Recovered <= com.Step && f.OutcomeAt(com.Step) != analysis.Failed
+	if !hasRecovered || f.OutcomeAt(last) != analysis.Failed {
 		return ""
 	}
 	var recovery, failure string
 	for _, flag := range f.Flags() {
-		if flag.Kind == analysis.FlagHealed && flag.Step <= com.Step {
+		if flag.Kind == analysis.FlagRecovered && flag.Step <= com.Step {
 			recovery = flag.Note
 		} else if flag.Kind == analysis.FlagFailure && flag.Step == last {
 			failure = flag.Note
@@ -256,28 +256,28 @@ func (com Commentary) describeState(outlook string) Headline {
 	f := com.extended()
 	step := com.Step
 	sign := f.Sign(step)
-	now := f.At(step)
+	now := f.OutcomeAt(step)
 	if line := com.describeRespite(); line != "" {
-		return Headline{Line: line, Tone: fix.Warning, Mark: "↺"}
+		return Headline{Line: line, Tone: assess.Warning, Mark: "↺"}
 	}
 	h := Headline{Line: f.Now(step), Tone: tones[sign], Mark: string(sign)}
 	switch {
-	case sign == analysis.Good && !com.Verdict.GivesEndings, now == analysis.Decided && h.Line == "": // the boxes say what follows
+	case sign == analysis.Good && !com.Verdict.GivesEndings, now == analysis.Inevitable && h.Line == "": // the boxes say what follows
 		h.Tone = ""
 		h.Mark = ""
-	case now == analysis.Decided && f.Marks.Failure < 0: // a later event from outside averts the failure
-		h.Tone = fix.Warning
+	case now == analysis.Inevitable && f.Landmarks.Failure < 0: // a later event from outside averts the failure
+		h.Tone = assess.Warning
 		h.Mark = string(analysis.Warning)
-	case now == analysis.Healed: // the line says that the system has recovered, which a ✕ would contradict
-		h.Tone = fix.Warning
+	case now == analysis.Recovered: // the line says that the system has recovered, which a ✕ would contradict
+		h.Tone = assess.Warning
 		h.Mark = "↺"
 	case sign == analysis.Bad && now != analysis.Failed: // red is only for a step at which the run is failing
-		h.Tone = fix.Warning
+		h.Tone = assess.Warning
 	}
 	if h.Line != "" {
 		return h
 	}
-	if now == analysis.Decided && !f.Trace.ComparesReplicas() { // "no property is violated" would hide the coming failure
+	if now == analysis.Inevitable && !f.Trace.ComparesReplicas() { // "no property is violated" would hide the coming failure
 		return Headline{Line: f.Line(step)}
 	}
 	band := com.band()
@@ -294,7 +294,7 @@ func (com Commentary) describeState(outlook string) Headline {
 		h.Tone = ""
 		h.Mark = band.DifferenceMark(step)
 	case f.HasConverged(step) && com.Verdict.GivesEndings:
-		h.Tone = fix.Good
+		h.Tone = assess.Good
 		h.Mark = string(analysis.Good)
 	case sign == analysis.Good && com.hasUnprovenFault(): // the line may say that a node is down
 		h.Tone = ""
@@ -302,7 +302,7 @@ func (com Commentary) describeState(outlook string) Headline {
 	case outlook != "" && !f.HasConverged(step):
 		// The model's outlook says more than the comparison, but may not say what a ✓ is for.
 		comparesReplicas := f.Trace.ComparesReplicas()
-		prefersOutlook := h.Tone == fix.Good
+		prefersOutlook := h.Tone == assess.Good
 		if comparesReplicas {
 			prefersOutlook = h.Mark == ""
 		}

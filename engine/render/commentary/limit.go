@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"interleave/engine/analysis"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict/patch"
 )
 
@@ -12,7 +12,7 @@ import (
 type PatchNote struct {
 	patch.Hint
 	// Tone is that of the patch, if the note gives the reason for it. A note on a failure that only remains has none.
-	Tone fix.Tone
+	Tone assess.Tone
 }
 
 // IsSet reports whether there is a note.
@@ -23,7 +23,7 @@ func (note PatchNote) String() string {
 	return strings.TrimSpace(note.Tone.Mark() + " " + note.Condition + " " + note.Rest)
 }
 
-// judgePatch returns what the report's patch does, as far as the run's source knows the searches.
+// judgePatch returns what the report's patch does, as far as the run's backend knows the searches.
 func (com Commentary) judgePatch() patch.Result {
 	return patch.Of(com.scenario()).Judge(com.Result.Searched)
 }
@@ -56,7 +56,7 @@ func (com Commentary) nearestFailure() (note PatchNote) {
 	if unpatched.Sign != analysis.Bad || patched.Sign != analysis.Good || unpatched.Outlook != nil {
 		return note
 	}
-	property := unpatched.Of.Summarize(unpatched.Step).Property
-	note.Hint = patch.Of(com.scenario()).Nearest(com.Result.At.Setup, property, com.Result.Searched)
+	property := unpatched.Result.Summarize(unpatched.Step).Property
+	note.Hint = patch.Of(com.scenario()).Nearest(com.Result.Address.Setup, property, com.Result.Searched)
 	return note
 }

@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/internal/replicas"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict"
 )
@@ -22,7 +22,7 @@ type Outcome struct {
 	IsRejected bool   // the report rejects this version
 	Kind       verdict.Kind
 	Sign       analysis.Sign
-	Tone       fix.Tone
+	Tone       assess.Tone
 	Label      string // a few words
 	Sentence   string // the label as a full sentence, with all its caveats
 
@@ -66,10 +66,10 @@ func (com Commentary) End() Outcome {
 func recoversFromDivergence(f *analysis.ExtendedRun) bool {
 	isDiverged := func(step int) bool { return f.Replicas().At(step).Relation() == replicas.Diverged }
 	last := f.Trace.Len()
-	if f.End != analysis.Healed || isDiverged(last) {
+	if f.End != analysis.Recovered || isDiverged(last) {
 		return false
 	}
-	for step := f.Marks.Failure; step < last; step++ {
+	for step := f.Landmarks.Failure; step < last; step++ {
 		if isDiverged(step) {
 			return true
 		}
@@ -104,7 +104,7 @@ func (o Outcome) String() string {
 func outcomeOf(box verdict.Box, from string) Outcome {
 	o := untitledOutcome(box, from)
 	o.Title = versionTitle(box.Setup)
-	if box.Panic == nil && box.Of.Extended.MayUpgrade() {
+	if box.Panic == nil && box.Result.Extended.MayUpgrade() {
 		o.Title = "Starting " + sentences.Uncapitalize(o.Title)
 	}
 	return o
@@ -132,7 +132,7 @@ func untitledOutcome(box verdict.Box, from string) Outcome {
 func describeBox(box verdict.Box, from string) string {
 	c := box.Conclusion
 	if c.Kind == analysis.SearchIncomplete && box.Outlook.Panic == nil {
-		return box.Of.Extended.Ending(nil).Conclusion.String() + ". Not all interleavings were checked"
+		return box.Result.Extended.Ending(nil).Conclusion.String() + ". Not all interleavings were checked"
 	}
 	sentence := c.String()
 	if box.Kind == verdict.Lucky {

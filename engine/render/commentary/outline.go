@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"interleave/engine/analysis"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict"
 )
 
@@ -29,8 +29,8 @@ func NewOutline(result *analysis.Result) Outline {
 	n := NewSaved(result)
 	f := result.Extended
 	n.Step = n.lastStep()
-	if f.Marks.Failure >= 0 {
-		n.Step = max(f.Marks.Failure, result.At.Step)
+	if f.Landmarks.Failure >= 0 {
+		n.Step = max(f.Landmarks.Failure, result.Address.Step)
 	}
 	o := Outline{
 		Premise:  n.scenario().Premise,
@@ -41,14 +41,14 @@ func NewOutline(result *analysis.Result) Outline {
 	if result.Second == nil { // the boxes of two runs always give endings
 		o.addOutlooks(New(verdict.Of(result)))
 	}
-	o.Settings = fix.Settings(f.Setup, n.scenario().Default())
+	o.Settings = assess.Settings(f.Setup, n.scenario().Default())
 	for _, r := range n.rows() {
 		text := fmt.Sprintf("Step %d: %s", r.step, r)
 		// Jira markup must escape a plus sign, and not all of its readers hide the backslash.
 		if tag := strings.TrimPrefix(n.tag(r), "+ "); tag != "" {
 			text += " (" + tag + ")"
 		}
-		if r.step <= f.Own {
+		if r.step <= f.StepsBeforeTail {
 			o.Events = append(o.Events, text)
 		} else {
 			o.Tail = append(o.Tail, text)

@@ -8,7 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict"
 )
@@ -27,10 +27,10 @@ func (com Commentary) PairBanner(second Commentary, names [2]string, d *compare.
 		b.Text = com.numberedEvent()
 	}
 	switch {
-	case com.Result.At.Setup == second.Result.At.Setup:
+	case com.Result.Address.Setup == second.Result.Address.Setup:
 		b.Line = sentences.OneVersion
 		b.Remark = sentences.GiveAnother
-	case d == nil && len(com.Result.At.Schedule) == 0:
+	case d == nil && len(com.Result.Address.Schedule) == 0:
 		b.Line = sentences.NothingWrong
 		b.Remark = sentences.Choose
 		if isModel { // its nodes have no buttons in a comparison
@@ -49,7 +49,7 @@ func (com Commentary) PairBanner(second Commentary, names [2]string, d *compare.
 			b.Remark = sentences.SeeAt(d.Step)
 		}
 	}
-	if isModel && differByThePatch(com.Result.At.Setup, second.Result.At.Setup) {
+	if isModel && differByThePatch(com.Result.Address.Setup, second.Result.Address.Setup) {
 		b.Note = second.nearestFailure() // at every step, like the ✓ in the title that it qualifies
 	}
 	return b
@@ -96,7 +96,7 @@ func (com Commentary) weightAt(step int) weight {
 		return hasEnded
 	case com.failsAt(step):
 		return fails
-	case step == f.Marks.Acts:
+	case step == f.Landmarks.Acts:
 		return patchActs
 	case !f.Trace.Steps[step].Happened():
 		return skipsEvent
@@ -135,10 +135,10 @@ func (com Commentary) DescribeDifference(d compare.Difference, second string) st
 		return d.Says(com.scenario(), second)
 	}
 	value := func(c engine.Cell) string {
-		if c.Key == "" || c.Said() == "–" {
+		if c.Key == "" || c.DisplayText() == "–" {
 			return "none"
 		}
-		return c.Said()
+		return c.DisplayText()
 	}
 	component, _, _ := strings.Cut(d.Key, "/")
 	return fmt.Sprintf("%s, %s · %s: %s → %s.", second, com.scenario().TitleOf(component), cmp.Or(d.B.Label, d.A.Label), value(d.A), value(d.B))
@@ -146,30 +146,30 @@ func (com Commentary) DescribeDifference(d compare.Difference, second string) st
 
 // Status returns the few words above one of two compared diagrams, such as "a latent defect". They may be "". Only
 // com.Result and com.Step need to be set.
-func (com Commentary) Status() (fix.Tone, string) {
+func (com Commentary) Status() (assess.Tone, string) {
 	f := com.extended()
 	if f != nil {
 		return tones[f.Sign(com.Step)], describeStatus(f, com.Step)
 	}
 	if first := com.firstViolation(); first >= 0 {
-		return fix.Bad, fmt.Sprint("violation at step ", first)
+		return assess.Bad, fmt.Sprint("violation at step ", first)
 	}
 	return "", ""
 }
 
 func describeStatus(f *analysis.ExtendedRun, step int) string {
-	switch now := f.At(step); {
+	switch now := f.OutcomeAt(step); {
 	case now == analysis.Failed:
 		return f.FailureLabel()
-	case now == analysis.Healed:
+	case now == analysis.Recovered:
 		return f.FailureLabel() + ", then recovered"
-	case now == analysis.Decided:
+	case now == analysis.Inevitable:
 		return "a failure is inevitable"
-	case now == analysis.Dormant:
+	case now == analysis.Latent:
 		return "a latent defect"
-	case now == analysis.Unfit:
+	case now == analysis.Infeasible:
 		return "infeasible with these settings"
-	case step == f.Marks.Acts:
+	case step == f.Landmarks.Acts:
 		for _, flag := range f.Flags() {
 			if flag.Kind == analysis.FlagActs {
 				return "here " + flag.Label

@@ -5,16 +5,16 @@ import (
 	"strings"
 
 	"interleave/engine/analysis"
-	"interleave/engine/recording"
 	"interleave/engine/render/timeline"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/sentences"
+	"interleave/engine/traceinfo"
 )
 
 // NewPlain is like [NewSaved], for a run that has banners but no story. That is the run of an opened file, or of a
 // model that panics when its story is told.
 func NewPlain(result *analysis.Result) Commentary {
-	return Commentary{Result: result, Timeline: timeline.OfTrace(result.At.Scenario, result.Run().Trace), saved: &savedRun{}}
+	return Commentary{Result: result, Timeline: timeline.OfTrace(result.Address.Scenario, result.Run().Trace), saved: &savedRun{}}
 }
 
 // plainBanner returns the banner of a run without a verdict. It uses only the violations, and does not look ahead.
@@ -22,7 +22,7 @@ func (com Commentary) plainBanner(outlook string) Banner {
 	r := com.Result.Run()
 	b := com.describeUnchecked()
 	switch {
-	case recording.Of(com.scenario()).Origin == recording.OriginGraph:
+	case traceinfo.Of(com.scenario()).Origin == traceinfo.OriginGraph:
 		b = com.describeGraphState()
 	case r.Status() != analysis.Unchecked:
 		b = com.describeViolations(outlook)
@@ -48,12 +48,12 @@ func (com Commentary) numberedEvent() string {
 	}
 	event := t.Words(step).Sentence
 	switch {
-	case recording.Of(s).Origin.CanBranch() || step >= len(recording.Of(s).Numbers):
+	case traceinfo.Of(s).Origin.CanBranch() || step >= len(traceinfo.Of(s).Numbers):
 		event = sentences.Step(step, event)
-	case recording.Of(s).Origin == recording.OriginLog:
-		event = sentences.Logged(step, recording.Of(s).Numbers[step], event)
+	case traceinfo.Of(s).Origin == traceinfo.OriginLog:
+		event = sentences.Logged(step, traceinfo.Of(s).Numbers[step], event)
 	default:
-		event = sentences.Recorded(step, recording.Of(s).Numbers[step], event)
+		event = sentences.Recorded(step, traceinfo.Of(s).Numbers[step], event)
 	}
 	return strings.TrimSuffix(event, ".")
 }
@@ -69,9 +69,9 @@ func (com Commentary) describeViolations(outlook string) Banner {
 	r := com.Result.Run()
 	first := com.firstViolation()
 	line, differ := com.Timeline.Band(com.Step).Agreement(com.Step, outlook)
-	b.Headline = markedLine(fix.Good, line)
+	b.Headline = markedLine(assess.Good, line)
 	if differ {
-		b.Tone = fix.Warning
+		b.Tone = assess.Warning
 		b.Mark = "≠"
 	}
 	if first != com.Step {
@@ -80,7 +80,7 @@ func (com Commentary) describeViolations(outlook string) Banner {
 	switch v, isViolated := r.ViolationAt(com.Step); {
 	case isViolated:
 		reason := com.withoutLongFormula(v.Reason)
-		b.Headline = markedLine(fix.Bad, sentences.Headline(reason, v.Title))
+		b.Headline = markedLine(assess.Bad, sentences.Headline(reason, v.Title))
 		if first < com.Step {
 			b.Remark = sentences.FirstViolatedAt(first)
 		}
@@ -90,10 +90,10 @@ func (com Commentary) describeViolations(outlook string) Banner {
 			b.Tone = "" // a run that is going to fail does not look green
 		}
 		if begin, _ := com.Timeline.Loop(); 0 < begin && begin <= com.Step {
-			b.Headline = markedLine(fix.Warning, "This step is inside the loop.")
+			b.Headline = markedLine(assess.Warning, "This step is inside the loop.")
 		}
 	case first >= 0:
-		b.Tone = fix.Warning
+		b.Tone = assess.Warning
 		b.Remark = sentences.WasViolatedAt(first)
 	case com.extended() != nil: // a model may still fail in its tail
 		b.Tone = ""
@@ -106,7 +106,7 @@ func (com Commentary) describeViolations(outlook string) Banner {
 // describeLaterViolation returns the remark before the step at which the run has its violation. In a loop and in a file
 // that is cut, that step is not to blame.
 func (com Commentary) describeLaterViolation(step int) string {
-	if recording.Of(com.scenario()).MayLackViolation() {
+	if traceinfo.Of(com.scenario()).MayLackViolation() {
 		return fmt.Sprintf("The whole run violates a property, but the file is cut after step %d.", step)
 	}
 	switch first, last := com.Timeline.Loop(); {
@@ -122,7 +122,7 @@ func (com Commentary) describeLaterViolation(step int) string {
 // withoutLongFormula removes the checker's formula from the end of a reason, if the page already shows that formula
 // as the violated property.
 func (com Commentary) withoutLongFormula(reason string) string {
-	if d := recording.Of(com.scenario()).Definition; d != nil && d.Name == "" {
+	if d := traceinfo.Of(com.scenario()).Definition; d != nil && d.Name == "" {
 		reason, _, _ = strings.Cut(reason, ", where ")
 	}
 	return reason
@@ -133,11 +133,11 @@ func (com Commentary) withoutLongFormula(reason string) string {
 func (com Commentary) describeGraphState() Banner {
 	r := com.Result.Run()
 	if v, ok := r.ViolationAt(com.Step); ok {
-		return Banner{Headline: markedLine(fix.Bad, v.Reason+"."), RemarkStep: -1}
+		return Banner{Headline: markedLine(assess.Bad, v.Reason+"."), RemarkStep: -1}
 	}
-	b := Banner{Remark: sentences.Judged(recording.Of(com.scenario()).Graph), RemarkStep: com.firstViolation()}
+	b := Banner{Remark: sentences.Judged(traceinfo.Of(com.scenario()).Graph), RemarkStep: com.firstViolation()}
 	switch next, _ := r.Trace.Next(com.Step); {
-	case len(next) == 0 && recording.Of(com.scenario()).Truncated:
+	case len(next) == 0 && traceinfo.Of(com.scenario()).Truncated:
 		b.Line = sentences.CutHere
 		b.Remark = ""
 	case len(next) == 0:
@@ -148,10 +148,10 @@ func (com Commentary) describeGraphState() Banner {
 	}
 	switch first := b.RemarkStep; {
 	case first > com.Step:
-		b.Headline = markedLine(fix.Warning, b.Line)
+		b.Headline = markedLine(assess.Warning, b.Line)
 		b.Remark = sentences.ViolatesAt(first)
 	case first >= 0:
-		b.Headline = markedLine(fix.Warning, b.Line)
+		b.Headline = markedLine(assess.Warning, b.Line)
 		b.Remark = sentences.WasViolatedAt(first)
 	}
 	return b
@@ -162,11 +162,11 @@ func (com Commentary) describeGraphState() Banner {
 func (com Commentary) undefinedProperty() string {
 	s := com.scenario()
 	v, isViolated := com.Result.Run().ViolationAt(com.Step)
-	if recording.Of(s).Finding != nil {
-		v.Title = recording.Of(s).Finding.Title
+	if traceinfo.Of(s).Finding != nil {
+		v.Title = traceinfo.Of(s).Finding.Title
 	}
 	isDescription := strings.Contains(v.Title, " ") // the file names no property
-	lacksDefinition := s.FromFile() && recording.Of(s).Definition == nil
+	lacksDefinition := s.FromFile() && traceinfo.Of(s).Definition == nil
 	if !isViolated || !lacksDefinition || isDescription {
 		return ""
 	}
@@ -181,6 +181,6 @@ func (com Commentary) firstViolation() int {
 	return -1
 }
 
-func markedLine(tone fix.Tone, line string) Headline {
+func markedLine(tone assess.Tone, line string) Headline {
 	return Headline{Line: line, Tone: tone, Mark: tone.Mark()}
 }

@@ -5,14 +5,14 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict/patch"
 )
 
 // A Remark is a paragraph that can be read without the rest of the story. Its title begins with a sign: "▲ The cause".
 type Remark struct {
 	Title, Text string
-	Tone        fix.Tone
+	Tone        assess.Tone
 }
 
 // Remarks returns the cause, the patch, and how the run ends with all nodes patched. It returns nil until the run has
@@ -38,10 +38,10 @@ func (com Commentary) Remarks() []Remark {
 }
 
 func (com Commentary) explanationRemarks(e *explanation) []Remark {
-	all := com.appendRemark(nil, "▲ The cause", e.why, fix.Warning)
+	all := com.appendRemark(nil, "▲ The cause", e.why, assess.Warning)
 	switch {
 	case e.isPatchOfHelp():
-		return com.appendRemark(all, "+ "+e.patchTitle, e.patch+" "+e.scopeText, fix.Good)
+		return com.appendRemark(all, "+ "+e.patchTitle, e.patch+" "+e.scopeText, assess.Good)
 	case e.patch != "":
 		return com.appendRemark(all, "+ "+e.patchTitle, e.patch+" "+e.scopeText, "")
 	}
@@ -49,7 +49,7 @@ func (com Commentary) explanationRemarks(e *explanation) []Remark {
 }
 
 // appendRemark appends a remark, unless it has no text.
-func (com Commentary) appendRemark(all []Remark, title, text string, tone fix.Tone) []Remark {
+func (com Commentary) appendRemark(all []Remark, title, text string, tone assess.Tone) []Remark {
 	text = strings.TrimSpace(text)
 	if text == "" {
 		return all
@@ -63,16 +63,16 @@ func (com Commentary) appendRemark(all []Remark, title, text string, tone fix.To
 // The patch is omitted while neither the run nor its [Commentary.Remarks] involve one. It is also omitted if the patched
 // run fails and is no finding, because a reader would take the verdict to be about that failure.
 func (com Commentary) OtherRuns() []Remark {
-	all := com.appendRemark(nil, "▲ "+otherRunText, com.describeFailingOrder(), fix.Warning)
+	all := com.appendRemark(nil, "▲ "+otherRunText, com.describeFailingOrder(), assess.Warning)
 	if setup := com.extended().Setup; setup == patch.Without(setup) && com.explain() == nil {
 		return all
 	}
 	result := com.judgePatch()
-	finding, isFinding := result.FindingOf(com.Result.At)
-	patched := com.Result.UnderRole(engine.SetupPatched)
+	finding, isFinding := result.FindingOf(com.Result.Address)
+	patched := com.Result.WithRole(engine.SetupPatched)
 	if isFinding {
 		all = com.appendRemark(all, finding.Label, finding.Text(), "")
-	} else if patched == nil || patched.Extended.Marks.Failure >= 0 {
+	} else if patched == nil || patched.Extended.Landmarks.Failure >= 0 {
 		return all
 	}
 	summary := result.Summary()

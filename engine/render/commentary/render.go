@@ -94,8 +94,8 @@ func (o Outcome) SpelledOut() string {
 
 // isOver reports whether the step counts as the end of the run, where a reader wants to know how it ends.
 func (s story) isOver() bool {
-	failsAfterLastRow := s.extended().Marks.Failure > s.lastStep()
-	endsArranged := s.Result.At.Look.Ending && s.Step >= s.extended().Own
+	failsAfterLastRow := s.extended().Landmarks.Failure > s.lastStep()
+	endsArranged := s.Result.Address.Display.Ending && s.Step >= s.extended().StepsBeforeTail
 	return failsAfterLastRow || endsArranged || s.Step >= s.lastStep() || s.isAtEnd()
 }
 

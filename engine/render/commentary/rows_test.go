@@ -73,7 +73,7 @@ func TestStoryOmitsTheRoutineOfAContinuedPreset(t *testing.T) {
 // Whoever receives a run has not clicked its events, and gets the key events and the sender's last step.
 func TestSharedStoryOmitsRoutineSteps(t *testing.T) {
 	own := ownRun(t, 4, "")
-	saved := commentary.NewSaved(analysis.Analyze(nil, own.Result.At))
+	saved := commentary.NewSaved(analysis.Analyze(nil, own.Result.Address))
 	if got := listedSteps(t, saved); got[0] != 4 {
 		t.Errorf("the saved page lists the steps %v, want them to begin with 4", got)
 	}

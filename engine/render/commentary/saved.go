@@ -65,7 +65,7 @@ func (com Commentary) KeepsStory() bool {
 		return false
 	}
 	hasRow := slices.ContainsFunc(com.keyEvents(), func(r row) bool { return r.step == step })
-	if hasRow || f.At(step) != f.At(step-1) {
+	if hasRow || f.OutcomeAt(step) != f.OutcomeAt(step-1) {
 		return false
 	}
 	c := com.convergence()

@@ -14,13 +14,13 @@ func TestPatchedRunPlaysOnlyToItsFailure(t *testing.T) {
 		for _, preset := range s.Presets {
 			at := parse(t, s.ID+"?a=999&p="+preset.Name)
 			at.Setup, _ = compare.WithRole(at.Setup, engine.SetupUnpatched)
-			n := tell(analysis.Replaying(), at)
+			n := tell(analysis.ReplayOnly(), at)
 			_, last, ok := n.PatchedSteps()
 			if !ok {
 				continue
 			}
-			patched := n.Result.UnderRole(engine.SetupPatched).Extended
-			if failure := patched.Marks.Failure; failure >= 0 && last != failure {
+			patched := n.Result.WithRole(engine.SetupPatched).Extended
+			if failure := patched.Landmarks.Failure; failure >= 0 && last != failure {
 				t.Errorf("%s plays to step %d, but fails at %d", at, last, failure)
 			}
 			stopsEarly = stopsEarly || last < patched.Trace.Len()

@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 
 	"interleave/engine/analysis"
-	"interleave/engine/answer"
+	"interleave/engine/patchspec"
 	"interleave/engine/sentences"
 )
 
@@ -39,14 +39,14 @@ func (com Commentary) Text() string {
 	writeParagraph(&b, otherRunText+". ", com.describeFailingOrder())
 	writeParagraph(&b, "", com.origin())
 	if e != nil && e.limit == notInTicket {
-		writeParagraph(&b, "", answer.Words(com.scenario().Answer, answer.Review))
+		writeParagraph(&b, "", patchspec.Words(com.scenario().AnswerText, patchspec.Review))
 	}
-	if f := com.extended(); f.Marks.Unfit >= 0 {
-		writeParagraph(&b, "", fmt.Sprintf("This run is infeasible at step %d: %s.", f.Marks.Unfit, f.Trace.Steps[f.Marks.Unfit].Reason))
+	if f := com.extended(); f.Landmarks.Infeasible >= 0 {
+		writeParagraph(&b, "", fmt.Sprintf("This run is infeasible at step %d: %s.", f.Landmarks.Infeasible, f.Trace.Steps[f.Landmarks.Infeasible].Reason))
 	}
 	for i, o := range com.Outcomes() {
-		if box := com.Verdict.Boxes[i]; box.Outcome == analysis.Unfit { // a page shows the skipped steps, but a text must say so
-			if skipped := box.Of.RunEnding().Conclusion.String(); skipped != o.Sentence {
+		if box := com.Verdict.Boxes[i]; box.Outcome == analysis.Infeasible { // a page shows the skipped steps, but a text must say so
+			if skipped := box.Result.RunEnding().Conclusion.String(); skipped != o.Sentence {
 				o.Sentence += ". " + skipped
 			}
 		}

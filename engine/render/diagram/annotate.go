@@ -40,7 +40,7 @@ func NewAnnotator(result *analysis.Result) *Annotator {
 	a.preset = findPreset(result)
 	a.cure = sync.OnceValue(a.findCure)
 	if differsOnlyByPatch(a.extended.Setup) {
-		if unpatched := result.UnderRole(engine.SetupUnpatched); unpatched != nil {
+		if unpatched := result.WithRole(engine.SetupUnpatched); unpatched != nil {
 			a.unpatched = unpatched.Extended
 		}
 	}
@@ -60,8 +60,8 @@ func (a *Annotator) Annotate(s *Diagram, step int) {
 		return
 	}
 	flagByOutcome(s.Scene, a.extended, step)
-	if f := a.extended; step == f.Trace.Len() && f.End == analysis.Well && f.Stop == analysis.AtModelBound {
-		s.Judge(analysis.Healed) // The run has only reached a bound of the model, so unfinished work is not flagged.
+	if f := a.extended; step == f.Trace.Len() && f.End == analysis.OK && f.Stop == analysis.AtModelBound {
+		s.Judge(analysis.Recovered) // The run has only reached a bound of the model, so unfinished work is not flagged.
 	}
 	s.preset = a.preset
 	s.pairedPlaces = a.findPairedPlaces
@@ -71,7 +71,7 @@ func (a *Annotator) Annotate(s *Diagram, step int) {
 	if run := a.extended.Replicas(); run.HasData() {
 		s.comparison = func() *replicas.Step { return run.At(step) }
 	}
-	if a.extended.At(step) == analysis.Failed && len(a.extended.Trace.Breaks(step)) > 0 {
+	if a.extended.OutcomeAt(step) == analysis.Failed && len(a.extended.Trace.Breaks(step)) > 0 {
 		s.subject = spot{} // the failure's badge is the only strong highlight of this step
 	}
 	if !a.extended.EndsWell() {
@@ -80,14 +80,14 @@ func (a *Annotator) Annotate(s *Diagram, step int) {
 	if a.unpatched != nil && !a.lacksEvents() {
 		s.patchEffects = a.patchEffectsAt(s.Scene, step)
 	}
-	if step == a.extended.Marks.Acts && s.subject == (spot{}) && s.patchEffects != nil {
+	if step == a.extended.Landmarks.Acts && s.subject == (spot{}) && s.patchEffects != nil {
 		s.subject = s.patchEffects[0].spot
 	}
 	s.hasConverged = a.extended.HasConverged(step)
 	if s.hasConverged { // converged replicas should look alike, so keep only the most important note on the patch
 		s.patchEffects = s.patchEffects[:min(1, len(s.patchEffects))]
 	}
-	endsRightlyApart := a.extended.Marks.Agree < 0 && step == a.extended.Trace.Len() && a.extended.DiffersRightly(step)
+	endsRightlyApart := a.extended.Landmarks.Agree < 0 && step == a.extended.Trace.Len() && a.extended.DiffersRightly(step)
 	if s.hasConverged || endsRightlyApart {
 		s.ticked = tickedPlaces(s.Scene)
 	}
@@ -95,14 +95,14 @@ func (a *Annotator) Annotate(s *Diagram, step int) {
 
 // lacksEvents reports whether the patched run differs only because it skips steps. The patch has then saved nothing.
 func (a *Annotator) lacksEvents() bool {
-	return a.extended.Marks.Acts < 0 && a.extended.Ending(a.unpatched).Conclusion.Caveat == analysis.LacksEvents
+	return a.extended.Landmarks.Acts < 0 && a.extended.Ending(a.unpatched).Conclusion.Caveat == analysis.LacksEvents
 }
 
 // findPairedPlaces returns the places that show the run's failure and its cause. It looks at the run three times:
 // with its own versions, unpatched and patched. So both sides of a comparison show these places, even if only one
 // side fails.
 func (a *Annotator) findPairedPlaces() (places []string) {
-	runs := []*analysis.Result{a.result, a.result.UnderRole(engine.SetupUnpatched), a.result.UnderRole(engine.SetupPatched)}
+	runs := []*analysis.Result{a.result, a.result.WithRole(engine.SetupUnpatched), a.result.WithRole(engine.SetupPatched)}
 	for _, run := range runs {
 		if run != nil && run.Extended != nil {
 			for _, at := range firstFailureFocus(run.Extended).failingPlaces {
@@ -136,8 +136,8 @@ func sceneFlaggedByOutcome(f *analysis.ExtendedRun, step int) scene.Scene {
 // not failed yet.
 func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect {
 	end := a.unpatched.Trace.Len()
-	acts := a.extended.Marks.Acts
-	failure := a.unpatched.Marks.Failure
+	acts := a.extended.Landmarks.Acts
+	failure := a.unpatched.Landmarks.Failure
 	beside := sceneFlaggedByOutcome(a.unpatched, min(step, end))
 	if beside.HasFlag(scene.Harm) || beside.HasFlag(scene.Cause) {
 		return findPatchEffects(patched, beside, beside)
@@ -147,7 +147,7 @@ func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect 
 		beside = sceneFlaggedByOutcome(a.unpatched, end)
 	case acts >= 0 && acts <= step && step < failure: // the failure is yet to come, so compare the spots that it will flag
 		failed := sceneFlaggedByOutcome(a.unpatched, failure)
-		if saved := findPatchEffects(patched, beside, failed); saved != nil || failure <= a.unpatched.Own {
+		if saved := findPatchEffects(patched, beside, failed); saved != nil || failure <= a.unpatched.StepsBeforeTail {
 			return saved
 		}
 		beside = failed // the unpatched code skips events of this run, and fails only in its tail
@@ -159,8 +159,8 @@ func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect 
 // its cause, and the replica concerned. It returns the zero value if there is no failure before the
 // tail, since the tail may change with each event that the reader chooses.
 func firstFailureFocus(f *analysis.ExtendedRun) (focus initialFocus) {
-	step := f.Marks.Failure
-	if step < 0 || step > f.Own {
+	step := f.Landmarks.Failure
+	if step < 0 || step > f.StepsBeforeTail {
 		return focus
 	}
 	drawing := sceneFlaggedByOutcome(f, step)
@@ -179,7 +179,7 @@ func firstFailureFocus(f *analysis.ExtendedRun) (focus initialFocus) {
 }
 
 // Judge adjusts the flags with which the scene marks the values that violate a property. If the step's
-// outcome is [analysis.Failed], it keeps them. If it is [analysis.Healed], it removes them. Otherwise
+// outcome is [analysis.Failed], it keeps them. If it is [analysis.Recovered], it removes them. Otherwise
 // it turns them into [scene.Cause].
 func (d *Diagram) Judge(outcome analysis.Outcome) { adjustFlagsToOutcome(d.Scene, outcome) }
 
@@ -190,7 +190,7 @@ func adjustFlagsToOutcome(drawing scene.Scene, outcome analysis.Outcome) {
 		return
 	}
 	changeFlags(drawing, func(flag scene.Flag) scene.Flag {
-		return scene.Cause.If(flag != scene.NoFlag && outcome != analysis.Healed)
+		return scene.Cause.If(flag != scene.NoFlag && outcome != analysis.Recovered)
 	})
 }
 

@@ -42,7 +42,7 @@ func (r *renderer) findSharedFailure() spot {
 		return spot{}
 	}
 	isViolating := func(key string) bool {
-		return slices.ContainsFunc(r.verdicts, func(v engine.PropertyStatus) bool { return v.Defect() && slices.Contains(v.Cells, key) })
+		return slices.ContainsFunc(r.verdicts, func(v engine.PropertyStatus) bool { return v.IsRequiredViolation() && slices.Contains(v.Cells, key) })
 	}
 	if !selectsAny(isViolating, own.Cells) && !selectsAny(isViolating, own.Items[at.index].Cells) {
 		return spot{}

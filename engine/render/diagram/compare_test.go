@@ -64,7 +64,7 @@ func TestModelWithoutData(t *testing.T) {
 		{"patched", end, "✓ same", "converged"},
 	} {
 		setup, schedule, _ := s.Preset(c.preset)
-		result := analysis.Analyze(analysis.Replaying(), address.Of(s, setup, schedule))
+		result := analysis.Analyze(analysis.ReplayOnly(), address.Of(s, setup, schedule))
 		f := result.Extended
 		step := c.step
 		if f.Replicas().HasData() {

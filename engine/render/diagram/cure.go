@@ -51,7 +51,7 @@ func (a *Annotator) findCure() cure {
 	if patched == nil {
 		return cure{}
 	}
-	failed := sceneFlaggedByOutcome(unpatched, unpatched.Marks.Failure)
+	failed := sceneFlaggedByOutcome(unpatched, unpatched.Landmarks.Failure)
 	red := flaggedSpots(failed, scene.Harm)
 	if len(red) == 0 || red[0].isMark {
 		return cure{}
@@ -67,7 +67,7 @@ func (a *Annotator) findCure() cure {
 
 	// The cure shows once the item has its final value. But it waits until the patch has acted, and until the step
 	// at which the unpatched run fails.
-	due := max(patched.Marks.Acts, unpatched.Marks.Failure)
+	due := max(patched.Landmarks.Acts, unpatched.Landmarks.Failure)
 	for since > due && contrastAt(since-1) == final {
 		since--
 	}
@@ -91,8 +91,8 @@ func (a *Annotator) curedRuns() (patched, unpatched *analysis.ExtendedRun) {
 	if a.unpatched == nil || patched.Setup != allPatched {
 		return nil, nil // whether another fix or a partial patch really succeeds is decided in package verdict
 	}
-	unpatched = a.result.UnderRole(engine.SetupUnpatched).Extended
-	if unpatched.Marks.Failure < 0 || patched.Marks.Acts < 0 {
+	unpatched = a.result.WithRole(engine.SetupUnpatched).Extended
+	if unpatched.Landmarks.Failure < 0 || patched.Landmarks.Acts < 0 {
 		return nil, nil
 	}
 	ending := patched.Ending(unpatched)

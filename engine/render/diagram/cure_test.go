@@ -127,7 +127,7 @@ func testCureStandsOnThePreventedFailure(t *testing.T, runs int) {
 		for _, at := range all {
 			patched, _ := compare.WithRole(at.Setup, engine.SetupPatched)
 			for _, setup := range slices.Compact([]engine.Setup{at.Setup, patched}) {
-				if checkCure(t, at.Under(setup)) {
+				if checkCure(t, at.WithSetup(setup)) {
 					cures++
 				}
 			}
@@ -143,7 +143,7 @@ func testCureStandsOnThePreventedFailure(t *testing.T, runs int) {
 // must first fail with that item in solid red.
 func checkCure(t *testing.T, at address.Address) bool {
 	t.Helper()
-	result := analysis.Analyze(analysis.Replaying(), at)
+	result := analysis.Analyze(analysis.ReplayOnly(), at)
 	outcome := commentary.NewSaved(result).Outcome()
 	drawn := drawStep(result, result.Extended.Trace.Len())
 	green := marked(render(t, drawn.Render(diagram.Options{})), "cured")
@@ -153,8 +153,8 @@ func checkCure(t *testing.T, at address.Address) bool {
 	if outcome.Sign != analysis.Good {
 		t.Errorf("%s has a green item, but its box says %q, want ✓", at, outcome)
 	}
-	unpatched := result.UnderRole(engine.SetupUnpatched)
-	failure := unpatched.Extended.Marks.Failure
+	unpatched := result.WithRole(engine.SetupUnpatched)
+	failure := unpatched.Extended.Landmarks.Failure
 	if failure < 0 {
 		t.Errorf("%s has a green item, but does not fail without the patch", at)
 		return true
@@ -167,7 +167,7 @@ func checkCure(t *testing.T, at address.Address) bool {
 }
 
 func drawStep(result *analysis.Result, step int) *diagram.Diagram {
-	drawn := diagram.New(result.At.Scenario, result.Extended.Trace, step, max(0, step-1))
+	drawn := diagram.New(result.Address.Scenario, result.Extended.Trace, step, max(0, step-1))
 	diagram.NewAnnotator(result).Annotate(drawn, step)
 	return drawn
 }

@@ -122,7 +122,7 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Diagram {
 
 // newSince is like [New], given the scene of the step since. It ignores that scene if since equals step.
 func newSince(s *engine.Scenario, t engine.Trace, step, since int, before scene.Scene) *Diagram {
-	st := &Diagram{Scene: flaggedSceneAt(t, step), before: before, scenario: s, verdicts: t.Steps[step].Verdicts}
+	st := &Diagram{Scene: flaggedSceneAt(t, step), before: before, scenario: s, verdicts: t.Steps[step].Properties}
 	if since == step {
 		st.before = st.Scene
 	}
@@ -132,12 +132,12 @@ func newSince(s *engine.Scenario, t engine.Trace, step, since int, before scene.
 	}
 	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {
 		st.actor = t.Event(step).Component
-		st.routes = groupMessagesByRoute(t.Passages(step))
+		st.routes = groupMessagesByRoute(t.MessageEvents(step))
 		if since == step-1 {
-			_ = engine.Contain(func() { // the scenario's lint reports a panic
+			_ = engine.CatchPanic(func() { // the scenario's lint reports a panic
 				key := t.KeyEvent(step)
 				st.subject = st.findSubject(key)
-				st.trip = st.findTrip(key, t.Passages(step))
+				st.trip = st.findTrip(key, t.MessageEvents(step))
 			})
 		}
 	}
@@ -149,7 +149,7 @@ func newSince(s *engine.Scenario, t engine.Trace, step, since int, before scene.
 	if st.replicas != nil {
 		st.shape = shapeKey(st.initial)
 		// A panic here costs only the precision of the signs. The page reports it where it needs the values.
-		_ = engine.Contain(func() { st.replicasAgree = !t.ReplicasDiffer(step) })
+		_ = engine.CatchPanic(func() { st.replicasAgree = !t.ReplicasDiffer(step) })
 		st.comparison = sync.OnceValue(func() *replicas.Step { return compareReplicas(s, t, step) })
 	}
 	st.addSceneArrows()
@@ -179,7 +179,7 @@ func sceneAt(t engine.Trace, step int) scene.Scene {
 func flaggedSceneAt(t engine.Trace, step int) scene.Scene {
 	drawing := sceneAt(t, step)
 	if !drawing.HasFlag(scene.Harm) {
-		flagViolatedCells(drawing, t.Steps[step].Verdicts)
+		flagViolatedCells(drawing, t.Steps[step].Properties)
 	}
 	return drawing
 }
@@ -189,7 +189,7 @@ func flaggedSceneAt(t engine.Trace, step int) scene.Scene {
 func flagViolatedCells(drawing scene.Scene, verdicts []engine.PropertyStatus) {
 	var cells []string
 	for _, v := range verdicts {
-		if v.Defect() {
+		if v.IsRequiredViolation() {
 			cells = append(cells, v.Cells...)
 		}
 	}

@@ -21,7 +21,7 @@ var slotLooks = map[engine.Slot]scene.Look{
 	engine.SlotDone:    scene.Disk,
 	engine.SlotCorrupt: scene.Corrupt,
 	engine.SlotHole:    scene.Absent,
-	engine.SlotWaiting: scene.Held,
+	engine.SlotWaiting: scene.Blocked,
 }
 
 // sceneFromView derives a scene for a model that declares none. Each panel of v becomes a node. In
@@ -58,7 +58,7 @@ func placeFromStrip(prefix string, table engine.Table) scene.Place {
 	place := scene.Place{Title: cmp.Or(table.Title, table.Key), Essential: true, Rows: (len(table.Cells) + slotsPerRow - 1) / slotsPerRow}
 	for _, cell := range table.Cells {
 		key := prefix + cell.Key
-		place.Items = append(place.Items, scene.Item{Text: cell.Key, Sub: cell.Said(), Look: slotLooks[cell.Slot], Cells: []string{key}})
+		place.Items = append(place.Items, scene.Item{Text: cell.Key, Sub: cell.DisplayText(), Look: slotLooks[cell.Slot], Cells: []string{key}})
 	}
 	if place.Rows > 1 {
 		return place
@@ -72,7 +72,7 @@ func placeFromStrip(prefix string, table engine.Table) scene.Place {
 func placeFromCell(key string, cell engine.Cell) scene.Place {
 	title := cmp.Or(cell.Label, cell.Key)
 	if !cell.List {
-		place := scene.ValuePlace(title, scene.Item{Text: cell.Said(), Cells: []string{key}})
+		place := scene.ValuePlace(title, scene.Item{Text: cell.DisplayText(), Cells: []string{key}})
 		place.Essential = cell.Pinned
 		return place
 	}

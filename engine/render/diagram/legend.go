@@ -28,7 +28,7 @@ var legend = []legendEntry{
 	{signUncommitted, "uncommitted", uncommittedWords, "a log entry that this replica does not know to be committed"},
 	legendEntryForLook(scene.Absent, "this place does not have it"),
 	legendEntryForLook(scene.Deleted, "deleted, purged or dropped"),
-	legendEntryForLook(scene.Held, "it waits, or is blocked"),
+	legendEntryForLook(scene.Blocked, "it waits, or is blocked"),
 	legendEntryForLook(scene.Corrupt, "there, but corrupt"),
 	{signChanged, "changed", "just changed", "this step changed it"},
 	{SignFailure, "harm badged", "failure", "this value violates a property"},

@@ -13,7 +13,7 @@ import (
 // entryWords has the word on a stretch of a log's bar, by the look of its entries.
 var entryWords = [len(looks)]string{
 	scene.Plain: "stored", scene.Memory: "in memory", scene.Disk: "on disk", scene.Absent: "missing", scene.Deleted: "purged",
-	scene.Held: "waits", scene.Corrupt: "damaged", scene.Applied: "applied", scene.Flushed: "flushed",
+	scene.Blocked: "waits", scene.Corrupt: "damaged", scene.Applied: "applied", scene.Flushed: "flushed",
 }
 
 // namesBarEdge reports whether a mark, such as "applied 3", only repeats what the log's bar shows: where its applied

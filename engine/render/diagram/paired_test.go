@@ -17,10 +17,10 @@ func TestComparedRunsShowTheCause(t *testing.T) {
 	checked := 0
 	for _, s := range reports() {
 		setup, schedule, _ := s.Preset("report")
-		unpatched := analysis.Analyze(analysis.Replaying(), address.Of(s, setup, schedule))
-		step := min(unpatched.Extended.Marks.Failure, len(schedule))
+		unpatched := analysis.Analyze(analysis.ReplayOnly(), address.Of(s, setup, schedule))
+		step := min(unpatched.Extended.Landmarks.Failure, len(schedule))
 		failed := diagram.New(s, unpatched.Extended.Trace, step, step).Scene
-		for _, run := range []*analysis.Result{unpatched, unpatched.UnderRole(engine.SetupPatched)} {
+		for _, run := range []*analysis.Result{unpatched, unpatched.WithRole(engine.SetupPatched)} {
 			drawn := diagram.New(s, run.Extended.Trace, step, step)
 			diagram.NewAnnotator(run).Annotate(drawn, step)
 			var html strings.Builder
@@ -35,7 +35,7 @@ func TestComparedRunsShowTheCause(t *testing.T) {
 					}
 					checked++
 					if !strings.Contains(html.String(), `data-place="`+p.ID()+`"`) {
-						t.Errorf("%s lacks %q", run.At, p.Title)
+						t.Errorf("%s lacks %q", run.Address, p.Title)
 					}
 				}
 			}

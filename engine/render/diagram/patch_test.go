@@ -33,7 +33,7 @@ func annotated(t *testing.T, link string, role engine.SetupRole, step int) (*dia
 	if role != "" {
 		at.Setup, _ = compare.WithRole(at.Setup, role)
 	}
-	result := analysis.Analyze(analysis.Replaying(), at)
+	result := analysis.Analyze(analysis.ReplayOnly(), at)
 	f := result.Extended
 	if step == end {
 		step = f.Trace.Len()

@@ -63,7 +63,7 @@ func (run *presetRun) isOriginOf(at address.Address) bool {
 
 // findPreset returns the preset that a run follows or has branched off from, or nil.
 func findPreset(result *analysis.Result) *presetRun {
-	at := result.At
+	at := result.Address
 	at.Preset, _ = result.Preset()
 	for _, run := range loadPresetRuns(at.Scenario) {
 		if run.isOriginOf(at) {
@@ -77,11 +77,11 @@ func findPreset(result *analysis.Result) *presetRun {
 // with its own versions, unpatched and patched.
 func (run *presetRun) failurePlaces(s *engine.Scenario) []string {
 	run.once.Do(func() {
-		source := analysis.Replaying()
+		backend := analysis.ReplayOnly()
 		for _, name := range run.names {
 			setup, schedule, _ := s.Preset(name)
-			_ = engine.Contain(func() { // the page reports a panic of the model
-				run.places = append(run.places, failurePlacesInVersions(analysis.Analyze(source, address.Of(s, setup, schedule)))...)
+			_ = engine.CatchPanic(func() { // the page reports a panic of the model
+				run.places = append(run.places, failurePlacesInVersions(analysis.Analyze(backend, address.Of(s, setup, schedule)))...)
 			})
 		}
 	})
@@ -89,7 +89,7 @@ func (run *presetRun) failurePlaces(s *engine.Scenario) []string {
 }
 
 func failurePlacesInVersions(own *analysis.Result) (places []string) {
-	for _, result := range []*analysis.Result{own, own.UnderRole(engine.SetupUnpatched), own.UnderRole(engine.SetupPatched)} {
+	for _, result := range []*analysis.Result{own, own.WithRole(engine.SetupUnpatched), own.WithRole(engine.SetupPatched)} {
 		if result != nil {
 			places = append(places, failurePlacesOf(result.Extended)...)
 		}
@@ -99,10 +99,10 @@ func failurePlacesInVersions(own *analysis.Result) (places []string) {
 
 // failurePlacesOf returns the keys of the places that have the badges at the first failure of a run or its tail.
 func failurePlacesOf(f *analysis.ExtendedRun) (places []string) {
-	if f.Marks.Failure < 0 {
+	if f.Landmarks.Failure < 0 {
 		return nil
 	}
-	drawing := sceneFlaggedByOutcome(f, f.Marks.Failure)
+	drawing := sceneFlaggedByOutcome(f, f.Landmarks.Failure)
 	for _, flag := range []scene.Flag{scene.Harm, scene.Cause} {
 		if spots := flaggedSpots(drawing, flag); len(spots) > 0 {
 			places = append(places, spots[0].place)

@@ -12,15 +12,15 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"strings"
 
-	"interleave/engine/recording"
 	"interleave/engine/sentences"
+	"interleave/engine/traceinfo"
 )
 
 // Property renders the definition of the property that an opened trace violates, or nothing
 // if d is nil. A page may have only one.
 //
 //go:noinline
-func Property(d *recording.Definition) templ.Component {
+func Property(d *traceinfo.Definition) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

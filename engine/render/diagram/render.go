@@ -23,7 +23,7 @@ var looks = [...]struct{ class, words string }{
 	scene.Disk:    {"on-disk", "on disk"},
 	scene.Absent:  {"absent", "not there"},
 	scene.Deleted: {"deleted", "deleted"},
-	scene.Held:    {"held", "waiting"},
+	scene.Blocked: {"held", "waiting"},
 	scene.Corrupt: {"damaged", "damaged"},
 	scene.Applied: {"applied", "applied"},
 	scene.Flushed: {"flushed", "flushed"},

@@ -16,7 +16,7 @@ import (
 func TestDamageIsMarkedOnTheChunk(t *testing.T) {
 	const link = "hdds-16810?v=damage.on&e=dm2-10-x&p=converges"
 	_, f := annotated(t, link, "", 0)
-	drawn, _ := annotated(t, link, "", f.Own)
+	drawn, _ := annotated(t, link, "", f.StepsBeforeTail)
 	got := marked(render(t, drawn.Render(diagram.Options{})), "harm badged")
 	if !slices.Equal(got, []string{"d2/chunks-on-disk"}) || drawn.Scene.Node("d2").Place("Container BCSID").HasFlag(scene.Harm) {
 		t.Errorf("the badge is on %q, want it on the chunk, and no flag on the BCSID", got)
@@ -30,7 +30,7 @@ func TestBoundOfTheModelHasNoCause(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	drawn := diagram.New(at.Scenario, engine.Replay(at.Setup.Machine(), at.Schedule).Ended(), at.Step, at.Step-1)
+	drawn := diagram.New(at.Scenario, engine.Replay(at.Setup.Machine(), at.Schedule).Finalized(), at.Step, at.Step-1)
 	if !drawn.Scene.HasFlag(scene.Harm) {
 		t.Fatal("the model flags nothing at its bound")
 	}

@@ -40,7 +40,7 @@ func parseRunLink(t *testing.T, link string) address.Address {
 }
 
 func diagramAt(at address.Address) *diagram.Diagram {
-	result := analysis.Analyze(analysis.Replaying(), at)
+	result := analysis.Analyze(analysis.ReplayOnly(), at)
 	drawn := diagram.New(at.Scenario, result.Extended.Trace, at.Step, max(0, at.Step-1))
 	diagram.NewAnnotator(result).Annotate(drawn, at.Step)
 	return drawn
@@ -115,8 +115,8 @@ func TestColumnsHoldStill(t *testing.T) {
 		want := drawTable(t, at, withButtons())
 		unpatched, _ := compare.WithRole(at.Setup, engine.SetupUnpatched)
 		patched, _ := compare.WithRole(at.Setup, engine.SetupPatched)
-		left := at.At(1).Then(at.Schedule[7])
-		for _, other := range []address.Address{at.At(0), at.Under(unpatched), at.Under(patched), left, left.Turn(left.Branches[0])} {
+		left := at.AtStep(1).Then(at.Schedule[7])
+		for _, other := range []address.Address{at.AtStep(0), at.WithSetup(unpatched), at.WithSetup(patched), left, left.Turn(left.Branches[0])} {
 			if got := drawTable(t, other, withButtons()); !slices.Equal(got.row, want.row) || got.startsOpen != want.startsOpen {
 				t.Errorf("%s has %+v, want %+v", other, got, want)
 			}
@@ -198,7 +198,7 @@ func TestMainRunsKeepTheirFailureInTheRow(t *testing.T) {
 	for _, s := range reports() {
 		at := parseRunLink(t, s.ID+"?p=report")
 		for step := range len(at.Schedule) + 1 {
-			if drawTable(t, at.At(step), withButtons()).isForced {
+			if drawTable(t, at.AtStep(step), withButtons()).isForced {
 				t.Errorf("%s opens its fold at step %d", s.ID, step)
 			}
 		}

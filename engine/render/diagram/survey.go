@@ -66,7 +66,7 @@ func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 		flagged: map[string][]string{}, failed: map[string][]string{}, usedSlots: map[string]int{},
 		changedUntilFailure: map[string]map[string]bool{},
 	}
-	source := analysis.Replaying()
+	backend := analysis.ReplayOnly()
 	for _, preset := range s.Presets {
 		if onlyPreset != "" && preset.Name != onlyPreset {
 			continue
@@ -75,8 +75,8 @@ func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 		if err != nil {
 			continue
 		}
-		_ = engine.Contain(func() { // the page of that preset reports a panic
-			f := analysis.Analyze(source, address.Of(s, setup, schedule)).Extended
+		_ = engine.CatchPanic(func() { // the page of that preset reports a panic
+			f := analysis.Analyze(backend, address.Of(s, setup, schedule)).Extended
 			v.addRun(f)
 			if onlyPreset != "" {
 				v.failurePlaces = failurePlacesOf(f)
@@ -105,7 +105,7 @@ func (s *survey) addRun(f *analysis.ExtendedRun) {
 			}
 			places := start.placesIn(drawing, c.Place)
 			s.extents[c.surveyKey()] = s.extents[c.surveyKey()].holding(c, places)
-			if step <= f.Marks.Failure && !slices.EqualFunc(c.initial, places, showsSame) {
+			if step <= f.Landmarks.Failure && !slices.EqualFunc(c.initial, places, showsSame) {
 				s.addChange(rowShape, c)
 			}
 			if c.isLog {
@@ -118,7 +118,7 @@ func (s *survey) addRun(f *analysis.ExtendedRun) {
 			s.failed[shape] = append(s.failed[shape], failures[0].place)
 		}
 	}
-	if f.Marks.Failure >= 0 {
+	if f.Landmarks.Failure >= 0 {
 		s.addFailure(f, start)
 	}
 }
@@ -173,7 +173,7 @@ func (s *survey) addStrips(drawing scene.Scene) {
 }
 
 func (s *survey) addFailure(f *analysis.ExtendedRun, start *Diagram) {
-	drawing := sceneFlaggedByOutcome(f, f.Marks.Failure)
+	drawing := sceneFlaggedByOutcome(f, f.Landmarks.Failure)
 	spots := slices.Concat(flaggedSpots(drawing, scene.Harm), flaggedSpots(drawing, scene.Cause))
 	shape := shapeKey(start.initial)
 	for _, at := range spots {

@@ -60,10 +60,10 @@ func eachRandomRun(t *testing.T, runs int, check func(t *testing.T, result *anal
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			setup, schedule, _ := s.Preset("patched")
-			check(t, analysis.Analyze(analysis.Replaying(), address.Of(s, setup, schedule)))
+			check(t, analysis.Analyze(analysis.ReplayOnly(), address.Of(s, setup, schedule)))
 			random := rand.New(rand.NewPCG(7, 6))
 			for range runs {
-				check(t, analysis.Analyze(analysis.Replaying(), enginetest.RandomRun(s, random)))
+				check(t, analysis.Analyze(analysis.ReplayOnly(), enginetest.RandomRun(s, random)))
 			}
 		})
 	}
@@ -119,17 +119,17 @@ func testSignsFollowTheCells(t *testing.T, runs int) {
 			if shape := shapeOf(markup); step == 0 {
 				firstShape = shape
 			} else if shape != firstShape {
-				t.Fatalf("%s: the diagram has changed its shape (-step 0 +step %d):\n%s", result.At, step, cmp.Diff(firstShape, shape))
+				t.Fatalf("%s: the diagram has changed its shape (-step 0 +step %d):\n%s", result.Address, step, cmp.Diff(firstShape, shape))
 			}
 			replicas, columns := drawn.Table()
 			isSingleOM := s.ID == "hdds-17579" && !f.Trace.ComparesReplicas() // it declares its row
 			if (replicas != nil) != (f.Trace.ComparesReplicas() || isSingleOM) {
-				t.Fatalf("%s has %d rows, want some exactly if it compares replicas or has a single OM", result.At, len(replicas))
+				t.Fatalf("%s has %d rows, want some exactly if it compares replicas or has a single OM", result.Address, len(replicas))
 			}
 			for key, rows := range comparedCells[s.ID] {
 				i := slices.IndexFunc(columns, func(c diagram.Column) bool { return c.Key == key })
 				if i < 0 && replicas != nil {
-					t.Fatalf("%s has no column %s", result.At, key)
+					t.Fatalf("%s has no column %s", result.Address, key)
 				}
 				if i < 0 {
 					continue
@@ -143,7 +143,7 @@ func testSignsFollowTheCells(t *testing.T, runs int) {
 					continue
 				}
 				if sign := columns[i].Sign; !signFits(sign, differs, isCompared) || strings.HasPrefix(sign, "✓") != f.HasConverged(step) {
-					t.Errorf("%s, step %d: %s has the sign %q, and its cells differ: %t", result.At, step, key, sign, differs)
+					t.Errorf("%s, step %d: %s has the sign %q, and its cells differ: %t", result.Address, step, key, sign, differs)
 					return
 				}
 			}
@@ -183,21 +183,21 @@ func testLaneFollowsTheRun(t *testing.T, runs int) {
 			got := laneAt(t, f, step)
 			want := []string{moods[f.Replicas().At(step).Relation()]}
 			switch {
-			case f.At(step) == analysis.Failed:
+			case f.OutcomeAt(step) == analysis.Failed:
 				want = []string{"broken"}
-			case f.At(step) == analysis.Healed:
+			case f.OutcomeAt(step) == analysis.Recovered:
 				want = []string{"recovered"}
-			case !f.Trace.ComparesReplicas() && f.Sign(step) == analysis.Good && f.Marks.Acts >= 0:
+			case !f.Trace.ComparesReplicas() && f.Sign(step) == analysis.Good && f.Landmarks.Acts >= 0:
 				want = []string{"ends-well"}
 			case f.HasConverged(step):
 				want = []string{"converged"}
 			}
 			saysEqual := got == "agree" || got == "converged"
 			if saysEqual && f.Trace.ReplicasDiffer(step) && allAreRunning(f.Trace, step) {
-				t.Fatalf("%s: the lane says %q of step %d, where the model finds a difference", result.At, got, step)
+				t.Fatalf("%s: the lane says %q of step %d, where the model finds a difference", result.Address, got, step)
 			}
 			if !slices.Contains(want, got) {
-				t.Fatalf("%s: the lane says %q of step %d, want one of %q", result.At, got, step, want)
+				t.Fatalf("%s: the lane says %q of step %d, want one of %q", result.Address, got, step, want)
 			}
 		}
 	})

@@ -110,7 +110,7 @@ func findUpgrade(setup engine.Setup, t engine.Trace, step int, component string)
 	if upgradedTo == nil {
 		return "", 0
 	}
-	_ = engine.Contain(func() { // the result of the run reports a panic
+	_ = engine.CatchPanic(func() { // the result of the run reports a panic
 		key = upgradedTo(t.Steps[step].State, component)
 		since = step
 		for key != "" && since > 0 && upgradedTo(t.Steps[since-1].State, component) == key {
@@ -123,7 +123,7 @@ func findUpgrade(setup engine.Setup, t engine.Trace, step int, component string)
 // declaredUpgrades returns [engine.Ending.UpgradedTo] for a setup, or nil.
 func declaredUpgrades(setup engine.Setup) (upgradedTo func(engine.State, string) string) {
 	if declare := setup.Scenario().Ending; declare != nil {
-		_ = engine.Contain(func() { upgradedTo = declare(setup).UpgradedTo })
+		_ = engine.CatchPanic(func() { upgradedTo = declare(setup).UpgradedTo })
 	}
 	return upgradedTo
 }

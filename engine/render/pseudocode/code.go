@@ -32,8 +32,8 @@ func at(setup engine.Setup, trace engine.Trace, step int) *Code {
 // the step of that failure, or -1 for the run's first failure. stepLink returns the control that leads to a step,
 // and may be nil.
 func Explaining(f *analysis.ExtendedRun, step, failure int, stepLink func(int) templ.Component) *Code {
-	isInevitable := f.At(min(step, f.Trace.Len())) == analysis.Decided
-	return newCode(f.Setup, f.Trace, step, runFailure{max(failure, f.Marks.Failure), isInevitable}, stepLink)
+	isInevitable := f.OutcomeAt(min(step, f.Trace.Len())) == analysis.Inevitable
+	return newCode(f.Setup, f.Trace, step, runFailure{max(failure, f.Landmarks.Failure), isInevitable}, stepLink)
 }
 
 func newCode(setup engine.Setup, trace engine.Trace, step int, failure runFailure, stepLink func(int) templ.Component) *Code {

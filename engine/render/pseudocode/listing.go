@@ -206,7 +206,7 @@ func candidateCalls(calls []stepCall, trace engine.Trace, step int, failure runF
 // violate a property, or they call a function in that step.
 func involvedComponents(trace engine.Trace, failure int) map[string]bool {
 	involved := map[string]bool{}
-	for _, v := range trace.Broken(failure) {
+	for _, v := range trace.Violations(failure) {
 		for _, cell := range v.Cells {
 			component, _, _ := strings.Cut(cell, "/")
 			involved[component] = true

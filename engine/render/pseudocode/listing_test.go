@@ -29,7 +29,7 @@ func TestCallsAgreeWithStates(t *testing.T) {
 				for n, step := range trace.Steps {
 					for _, call := range step.Effects.Calls {
 						if fault := checkCall(setup, observed{call, trace.View(n - 1), trace.View(n)}, reached); fault != "" {
-							t.Errorf("%s, after %s: the call %+v disagrees with the states: %s", setup.Words(), s.Codes(schedule[:n]), *call, fault)
+							t.Errorf("%s, after %s: the call %+v disagrees with the states: %s", setup.Label(), s.Codes(schedule[:n]), *call, fault)
 						}
 					}
 				}
@@ -222,7 +222,7 @@ func TestBlamedCall(t *testing.T) {
 		setup, _ := s.Setup(c.setup)
 		schedule, _ := s.Schedule(c.events)
 		f := analysis.Extend(nil, setup, schedule)
-		if listing := Explaining(f, f.Own, f.Own, nil).listing; listing.Hunks[0].Step != c.want {
+		if listing := Explaining(f, f.StepsBeforeTail, f.StepsBeforeTail, nil).listing; listing.Hunks[0].Step != c.want {
 			t.Errorf("%+v: got step %d, want %d", c, listing.Hunks[0].Step, c.want)
 		}
 	}
@@ -234,10 +234,10 @@ func TestNoCallOfBystander(t *testing.T) {
 	setup, _ := s.Setup("om2=term-check lease=on reads=no-hint permits=3")
 	schedule, _ := s.Schedule("w1.r1-2.c1.h1.a1.el2.r2-3.rd1-n.rd2-n.rd1-n.rd1-n.r2-3")
 	f := analysis.Extend(nil, setup, schedule)
-	if f.Marks.Failure != 9 {
-		t.Fatalf("the run fails at step %d, want 9", f.Marks.Failure)
+	if f.Landmarks.Failure != 9 {
+		t.Fatalf("the run fails at step %d, want 9", f.Landmarks.Failure)
 	}
-	listing := Explaining(f, f.Own, -1, nil).listing
+	listing := Explaining(f, f.StepsBeforeTail, -1, nil).listing
 	if hunk := listing.Hunks[0]; hunk.Call != nil && (hunk.Call.Component != "om2" || hunk.Step > 9) {
 		t.Errorf("the code is that of %s at step %d, want om2 at step 9 or earlier", hunk.Call.Component, hunk.Step)
 	}

@@ -81,8 +81,8 @@ func newDiagram(components []engine.Component, t engine.Trace, at, from, to int,
 			Missed: !s.Happened(),
 			Forks:  forks[n],
 		}
-		step.Violating = slices.ContainsFunc(t.Breaks(n), engine.PropertyStatus.Defect)
-		for _, p := range t.Passages(n) {
+		step.Violating = slices.ContainsFunc(t.Breaks(n), engine.PropertyStatus.IsRequiredViolation)
+		for _, p := range t.MessageEvents(n) {
 			if p.Phase == engine.Delivered && p.From != "" && p.To != "" {
 				step.addMessage(slices.Index(d.Lanes, p.From), slices.Index(d.Lanes, p.To), p.Label)
 			}
@@ -172,19 +172,19 @@ func propertyRows(t engine.Trace, from, to int) []Row {
 		first int // step at which it is first violated
 	}
 	var all []row
-	for i, v := range t.Steps[0].Verdicts {
-		if v.Kind == engine.KindEventually && t.Steps[t.Len()].Verdicts[i].Outcome != engine.Broken {
+	for i, v := range t.Steps[0].Properties {
+		if v.Kind == engine.KindEventually && t.Steps[t.Len()].Properties[i].Result != engine.Violated {
 			continue
 		}
 		r := row{Row{Title: v.Title}, t.Len() + 1}
 		for n, s := range t.Steps {
-			if s.Verdicts[i].Defect() {
+			if s.Properties[i].IsRequiredViolation() {
 				r.first = n
 				break
 			}
 		}
 		for n := from; n <= to; n++ {
-			r.addOutcome(n, t.Steps[n].Verdicts[i])
+			r.addOutcome(n, t.Steps[n].Properties[i])
 		}
 		all = append(all, r)
 	}
@@ -198,9 +198,9 @@ func propertyRows(t engine.Trace, from, to int) []Row {
 
 // addOutcome extends the row by the outcome of step n, which must be the next one.
 func (r *Row) addOutcome(n int, v engine.PropertyStatus) {
-	if i := len(r.Spans) - 1; i >= 0 && r.Spans[i].Outcome == v.Outcome && r.Spans[i].Optional == v.Optional {
+	if i := len(r.Spans) - 1; i >= 0 && r.Spans[i].Outcome == v.Result && r.Spans[i].Optional == v.Optional {
 		r.Spans[i].To = n
 		return
 	}
-	r.Spans = append(r.Spans, Span{n, n, v.Outcome, v.Optional})
+	r.Spans = append(r.Spans, Span{n, n, v.Result, v.Optional})
 }

@@ -70,7 +70,7 @@ func TestWhoToldWhom(t *testing.T) {
 	if !strings.Contains(first.Title, "ready leader has applied") {
 		t.Errorf("the first row is %q, want the property that is violated first, at step 22", first.Title)
 	}
-	wantSpans := []spacetime.Span{{From: 18, To: 21, Outcome: engine.Holds}, {From: 22, To: 24, Outcome: engine.Broken}}
+	wantSpans := []spacetime.Span{{From: 18, To: 21, Outcome: engine.Holds}, {From: 22, To: 24, Outcome: engine.Violated}}
 	if !slices.Equal(first.Spans, wantSpans) {
 		t.Errorf("the first row has the spans %+v, want %+v", first.Spans, wantSpans)
 	}

@@ -248,9 +248,9 @@ func (p *pen) drawPropertyRow(r Row, y int) {
 		x := (s.From - p.d.Steps[0].N) * p.column
 		end := (s.To - p.d.Steps[0].N + 1) * p.column
 		switch {
-		case s.Outcome == engine.Broken && s.Optional:
+		case s.Outcome == engine.Violated && s.Optional:
 			p.drawRect("unpromised", x+1, y+1, end-x-2, bar-2)
-		case s.Outcome == engine.Broken:
+		case s.Outcome == engine.Violated:
 			p.drawRect("broken", x+1, y, end-x-2, bar)
 			p.drawText(x+p.column/2, y+bar-1, "sign", "✕")
 		case s.Outcome == engine.NotReached || s.Outcome == engine.Unknown:

@@ -30,7 +30,7 @@ func Overview(components []engine.Component, t engine.Trace, at, from, to int) s
 	}
 	for n := 1; n <= t.Len(); n++ {
 		for _, v := range t.Breaks(n) {
-			if v.Defect() {
+			if v.IsRequiredViolation() {
 				fmt.Fprintf(&b, `<path class="bad" d="M%d 0v%d"/>`, x(n)+1, high)
 				break
 			}

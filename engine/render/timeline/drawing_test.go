@@ -61,7 +61,7 @@ func TestMainRunsNameEveryKeyEvent(t *testing.T) {
 	for _, s := range reports() {
 		for _, preset := range []string{"report", "patched"} {
 			r := runAt(t, s.ID+"?p="+preset)
-			for _, n := range namesOf(drawingOf(max(r.extended.Marks.Failure, r.extended.Marks.Acts), r).layOut()) {
+			for _, n := range namesOf(drawingOf(max(r.extended.Landmarks.Failure, r.extended.Landmarks.Acts), r).layOut()) {
 				for _, width := range []textwidth.Em{besidePanel, designWidth} {
 					if n.text != "" && !hasLabel(n, width) {
 						t.Errorf("%s, %s: %q has no text in lanes of %v em", s.ID, preset, n.text, width)
@@ -245,7 +245,7 @@ func TestMessageInFlightHasNoArrow(t *testing.T) {
 		l := d.layOut()
 		received := 0
 		drawn := 0
-		for _, p := range r.trace.Passages(step) {
+		for _, p := range r.trace.MessageEvents(step) {
 			if p.To == r.nodes[step] {
 				received++
 			}

@@ -18,7 +18,7 @@ import (
 // entryWords has what a log's bar says of an entry, by its look.
 var entryWords = map[scene.Look]string{
 	scene.Plain: "stored", scene.Memory: "in memory", scene.Disk: "on disk", scene.Absent: "missing", scene.Deleted: "purged",
-	scene.Held: "waits", scene.Corrupt: "damaged", scene.Applied: "applied", scene.Flushed: "flushed",
+	scene.Blocked: "waits", scene.Corrupt: "damaged", scene.Applied: "applied", scene.Flushed: "flushed",
 }
 
 // A scenes holds the scene of one step, and the scene of step 0. Comparing them shows which text of a slot is its
@@ -120,7 +120,7 @@ func withDetail(text, detail string, isNeeded bool) string {
 func queueText(p *scene.Place) string {
 	var texts []string
 	for _, item := range p.Items {
-		hasTwoLines := item.Sub != "" && item.Look != scene.Held
+		hasTwoLines := item.Sub != "" && item.Look != scene.Blocked
 		if p.Shape != scene.Queue || hasTwoLines {
 			return ""
 		}

@@ -140,9 +140,9 @@ func (r *Run) turningPoints(declared map[int]engine.KeyEvent) map[int]Event {
 				Name:     cmp.Or(name, r.versionNoun()+" takes effect"),
 				look:     effect,
 				note:     flag.Note,
-				isFutile: r.extended.Marks.Failure >= 0,
+				isFutile: r.extended.Landmarks.Failure >= 0,
 			}
-		case analysis.FlagHealed:
+		case analysis.FlagRecovered:
 			turns[flag.Step] = Event{Name: cmp.Or(name, "Recovered"), look: recovered, note: flag.Note}
 		case analysis.FlagAgree:
 			turns[flag.Step] = Event{Name: cmp.Or(name, "Converged"), look: converged, note: "The replicas have converged."}
@@ -161,21 +161,21 @@ func CauseStep(f *analysis.ExtendedRun) int {
 // causeStep is like [CauseStep]. isDeclared reports whether the model calls a step a cause.
 func (r *Run) causeStep(isDeclared func(step int) bool) int {
 	f := r.extended
-	if f.Marks.Failure < 0 {
-		return f.Marks.Dormant
+	if f.Landmarks.Failure < 0 {
+		return f.Landmarks.Latent
 	}
 	lastsUntilFailure := func(property string) bool {
 		isOfProperty := func(v engine.PropertyStatus) bool { return v.Property == property }
-		return f.IsCause(property) && slices.ContainsFunc(r.trace.Broken(f.Marks.Failure-1), isOfProperty)
+		return f.IsCause(property) && slices.ContainsFunc(r.trace.Violations(f.Landmarks.Failure-1), isOfProperty)
 	}
 	// The cause that a model declares explains the report's bug. If a safeguard fails, an alternative fix is to
 	// blame, so the declared cause does not apply.
-	_, violatesSafeguard := r.newViolationWhere(f.Marks.Failure, func(property string) bool {
+	_, violatesSafeguard := r.newViolationWhere(f.Landmarks.Failure, func(property string) bool {
 		return slices.ContainsFunc(f.Setup.Scenario().Safeguards, func(s engine.Safeguard) bool { return s.Rule == property })
 	})
 	first := -1
 	seen := map[string]bool{} // only the latest violation of a property lasts
-	for n := f.Marks.Failure - 1; n > 0; n-- {
+	for n := f.Landmarks.Failure - 1; n > 0; n-- {
 		if v, ok := r.newViolationWhere(n, lastsUntilFailure); ok && !seen[v.Property] {
 			first = n
 			seen[v.Property] = true
@@ -223,7 +223,7 @@ func (r *Run) versionNoun() string {
 // briefName returns the text of the button for step n.
 func (r *Run) briefName(n int) string {
 	name := r.trace.Event(n).Action
-	_ = engine.Contain(func() { name = r.trace.Words(n).Brief })
+	_ = engine.CatchPanic(func() { name = r.trace.Words(n).Brief })
 	return sentences.Capitalize(name)
 }
 

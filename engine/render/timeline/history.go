@@ -143,7 +143,7 @@ func (r *Run) cellText(drawn scenes, key string, c engine.Cell) string {
 	if r.extended == nil {
 		c.Says = ""
 	}
-	return shorten(drawn.text(key, c.Said()), maxValueLength)
+	return shorten(drawn.text(key, c.DisplayText()), maxValueLength)
 }
 
 // visitCells calls visit for at least those cells of index that step n has changed.

@@ -117,7 +117,7 @@ func (l *layout) unnamedEvents(r *Run, named []Event, from int) (all []Event) {
 		}
 	}
 	if l.IsOwn {
-		add(r.extended.Own)
+		add(r.extended.StepsBeforeTail)
 	}
 	for step := 1; step <= r.trace.Len() && !r.HasRoutine; step++ {
 		if r.trace.Steps[step].Happened() {

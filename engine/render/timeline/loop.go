@@ -15,7 +15,7 @@ func findLoop(s *engine.Scenario, t engine.Trace) span {
 	if !s.FromFile() || !t.Steps[t.Len()].HasViolation() {
 		return span{}
 	}
-	for _, v := range t.Broken(t.Len()) {
+	for _, v := range t.Violations(t.Len()) {
 		if v.Kind != engine.KindEventually {
 			continue
 		}

@@ -23,7 +23,7 @@ func (l *layout) messagePath(r *row, step int) (path []byte) {
 	}
 	laneOf := func(node string) int { return slices.IndexFunc(l.rows, func(r *row) bool { return r.node == node }) }
 	own := slices.Index(l.rows, r)
-	for _, p := range r.run.trace.Passages(step) {
+	for _, p := range r.run.trace.MessageEvents(step) {
 		from, to := laneOf(p.From), laneOf(p.To)
 		hasTwoLanes := min(from, to) >= 0 && from != to
 		if p.Phase.Arrives() && hasTwoLanes && max(from, to) == own {

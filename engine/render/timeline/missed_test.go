@@ -31,7 +31,7 @@ func TestChosenEventNeverVanishes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		run := timeline.OfExtendedRun(analysis.Analyze(analysis.Replaying(), at).Extended)
+		run := timeline.OfExtendedRun(analysis.Analyze(analysis.ReplayOnly(), at).Extended)
 		named := map[int]string{}
 		for _, e := range run.Events {
 			if e.Look() == "skipped" {

@@ -92,8 +92,8 @@ func TestCounterIsRedOnceItClaimsTooMuch(t *testing.T) {
 			t.Fatalf("%s has %d lines, want 3", link, len(h.lines))
 		}
 		for _, line := range h.lines {
-			for step := range r.extended.Own + 1 {
-				want := strings.HasSuffix(link, "report") && line.Name == "d3" && step >= r.extended.Marks.Failure
+			for step := range r.extended.StepsBeforeTail + 1 {
+				want := strings.HasSuffix(link, "report") && line.Name == "d3" && step >= r.extended.Landmarks.Failure
 				if got := line.At(step).IsFalse; got != want {
 					t.Errorf("%s: %s is red at step %d: %v, want %v", link, line.Name, step, got, want)
 				}

@@ -12,8 +12,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/internal/carry"
-	"interleave/engine/recording"
 	"interleave/engine/render/band"
+	"interleave/engine/traceinfo"
 )
 
 // Run is what a timeline knows of one run. It must not be modified.
@@ -59,12 +59,12 @@ func extendSpans(spans []span, n int) []span {
 func OfExtendedRun(f *analysis.ExtendedRun) *Run {
 	r := &Run{scenario: f.Setup.Scenario(), trace: f.Trace, extended: f, missed: findMissed(f)}
 	r.scanSteps()
-	for n := 1; n < f.Trace.Len() && n != f.Marks.Unfit; n++ {
+	for n := 1; n < f.Trace.Len() && n != f.Landmarks.Infeasible; n++ {
 		_, isMissed := r.missed[n]
-		if f.Trace.Steps[n].Happened() || n == f.Marks.Acts || isMissed {
+		if f.Trace.Steps[n].Happened() || n == f.Landmarks.Acts || isMissed {
 			continue
 		}
-		if f.Marks.Acts >= 0 || carry.IsAutomatic(f.Trace.Event(n)) { // an unpatched run skips what only the patch needs
+		if f.Landmarks.Acts >= 0 || carry.IsAutomatic(f.Trace.Event(n)) { // an unpatched run skips what only the patch needs
 			r.Skips = append(r.Skips, n)
 		}
 	}
@@ -115,7 +115,7 @@ func (r *Run) scanSteps() {
 		}
 	}
 	declared := map[int]engine.KeyEvent{}
-	_ = engine.Contain(func() { // the rest is drawn all the same, and the scenario's lint reports the panic
+	_ = engine.CatchPanic(func() { // the rest is drawn all the same, and the scenario's lint reports the panic
 		for n := 0; n <= t.Len(); n++ {
 			key := t.KeyEvent(n)
 			r.nodes[n] = cmp.Or(key.Node, r.nodes[n])
@@ -129,7 +129,7 @@ func (r *Run) scanSteps() {
 			}
 		}
 	})
-	if recording.Of(r.scenario).MayLackViolation() {
+	if traceinfo.Of(r.scenario).MayLackViolation() {
 		declared[t.Len()] = engine.KeyEvent{Name: "The file is cut"}
 	}
 	r.HasRoutine = len(declared) > 0 && r.extended != nil
@@ -140,9 +140,9 @@ func (r *Run) scanSteps() {
 // blames reports whether the violation that begins at a step is drawn as the failure of that step.
 func (r *Run) blames(step int) bool {
 	if r.extended == nil {
-		return !recording.Of(r.scenario).MayLackViolation()
+		return !traceinfo.Of(r.scenario).MayLackViolation()
 	}
-	return r.extended.At(step) == analysis.Failed
+	return r.extended.OutcomeAt(step) == analysis.Failed
 }
 
 // newViolation returns a required property that step n violates and the step before did not.
@@ -151,13 +151,13 @@ func (r *Run) newViolation(n int) (engine.PropertyStatus, bool) {
 }
 
 func (r *Run) newViolationWhere(n int, accepts func(property string) bool) (engine.PropertyStatus, bool) {
-	verdicts := r.trace.Steps[n].Verdicts
+	verdicts := r.trace.Steps[n].Properties
 	for i := range verdicts {
 		v := &verdicts[i]
-		if !v.Defect() {
+		if !v.IsRequiredViolation() {
 			continue
 		}
-		wasViolated := n > 0 && r.trace.Steps[n-1].Verdicts[i].Outcome == engine.Broken
+		wasViolated := n > 0 && r.trace.Steps[n-1].Properties[i].Result == engine.Violated
 		if !wasViolated && accepts(v.Property) {
 			return *v, true
 		}

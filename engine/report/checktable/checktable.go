@@ -7,24 +7,24 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/explore/rollout"
-	"interleave/engine/report/fix"
+	"interleave/engine/explore/checkplan"
+	"interleave/engine/report/assess"
 )
 
 // A Table has the rows of one report. It is safe for concurrent use. Its methods panic if the model does.
 type Table struct {
-	rollout.Plan
+	checkplan.Plan
 	excuses     excuseCache
 	divergences sync.Map // from the setup in which an upgrade ends to the result of Divergence
 }
 
 // New returns the table of a report.
 func New(s *engine.Scenario) *Table {
-	return &Table{Plan: rollout.New(s), excuses: excuseCache{source: analysis.Replaying()}}
+	return &Table{Plan: checkplan.New(s), excuses: excuseCache{backend: analysis.ReplayOnly()}}
 }
 
 // Replayer returns the source with which the table replays counterexamples. It keeps their machines, and never searches.
-func (t *Table) Replayer() analysis.Source { return t.excuses.source }
+func (t *Table) Replayer() analysis.Backend { return t.excuses.backend }
 
 // A Cell says what the searches of one row have found.
 type Cell struct {
@@ -54,14 +54,14 @@ func (c Cell) Passes() bool {
 
 // Judge returns the cell of a row. Outside the default settings, a violation does not count against the row if the
 // patch violates the same property there: see [Table.Shared].
-func (t *Table) Judge(row rollout.Row, found fix.Found) (cell Cell) {
+func (t *Table) Judge(row checkplan.Row, lookup assess.ResultLookup) (cell Cell) {
 	for i, setup := range row.Setups {
-		r, isSearched := found(setup)
+		r, isSearched := lookup(setup)
 		cell.IsUnsearched = cell.IsUnsearched || !isSearched
 		isDecided := isSearched && r.Panic == nil && !r.Unknown()
 		cell.IsUnfinished = cell.IsUnfinished || isSearched && !isDecided
 		all := t.findings(setup, t.Cases[i], r)
-		ofPatch := t.patchFindings(i, found)
+		ofPatch := t.patchFindings(i, lookup)
 		own := slices.DeleteFunc(slices.Clone(all), func(f Finding) bool { return slices.ContainsFunc(ofPatch, f.isLike) })
 		switch {
 		case len(all) > 0 && t.Assumptions[i] != "":
@@ -80,12 +80,12 @@ func (t *Table) Judge(row rollout.Row, found fix.Found) (cell Cell) {
 
 // OtherFailures returns the failures that the row of a setup has in other settings, each with its run. It returns nil
 // if the table has no row for those versions.
-func (t *Table) OtherFailures(setup engine.Setup, found fix.Found) []Finding {
+func (t *Table) OtherFailures(setup engine.Setup, lookup assess.ResultLookup) []Finding {
 	row, ok := t.RowOf(setup)
 	if !ok {
 		return nil
 	}
-	return slices.DeleteFunc(t.Judge(row, found).Failures, func(f Finding) bool { return f.Run.Scenario == nil || f.Run.Setup == setup })
+	return slices.DeleteFunc(t.Judge(row, lookup).Failures, func(f Finding) bool { return f.Run.Scenario == nil || f.Run.Setup == setup })
 }
 
 // mostSerious returns the first finding that is a failure, or the first finding if there is no failure.
@@ -110,19 +110,19 @@ func (c *Cell) add(findings []Finding) {
 
 // patchFindings returns the findings of the fully patched row in the case with the given index. It returns nil for
 // the default settings, and for settings that the real system cannot have.
-func (t *Table) patchFindings(index int, found fix.Found) []Finding {
+func (t *Table) patchFindings(index int, lookup assess.ResultLookup) []Finding {
 	if index == 0 || t.Assumptions[index] != "" {
 		return nil
 	}
 	setup := t.Patched().Setups[index]
-	r, _ := found(setup)
+	r, _ := lookup(setup)
 	return t.findings(setup, t.Cases[index], r)
 }
 
 // Shared returns the most serious finding against the patch in each of the other settings.
-func (t *Table) Shared(found fix.Found) (all []Finding) {
+func (t *Table) Shared(lookup assess.ResultLookup) (all []Finding) {
 	for i := range t.Cases {
-		if findings := t.patchFindings(i, found); len(findings) > 0 {
+		if findings := t.patchFindings(i, lookup); len(findings) > 0 {
 			all = append(all, mostSerious(findings))
 		}
 	}

@@ -6,10 +6,10 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/explore/checkplan"
 	"interleave/engine/explore/results"
-	"interleave/engine/explore/rollout"
+	"interleave/engine/report/assess"
 	"interleave/engine/report/checktable"
-	"interleave/engine/report/fix"
 	"interleave/scenarios"
 )
 
@@ -17,9 +17,9 @@ var reports = scenarios.All()
 
 func tableOf(id string) *checktable.Table { return checktable.New(engine.Find(reports, id)) }
 
-func versionRow(t *testing.T, table *checktable.Table, title string) rollout.Row {
+func versionRow(t *testing.T, table *checktable.Table, title string) checkplan.Row {
 	t.Helper()
-	i := slices.IndexFunc(table.Versions, func(r rollout.Row) bool { return r.Title == title })
+	i := slices.IndexFunc(table.Versions, func(r checkplan.Row) bool { return r.Title == title })
 	if i < 0 {
 		t.Fatalf("no row is called %q", title)
 	}
@@ -38,17 +38,17 @@ func TestOnlyCompleteSearchesPass(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name   string
-		found  fix.Found
+		lookup assess.ResultLookup
 		passes bool
 	}{
-		{name: "complete", found: results.FindInTable, passes: true},
-		{name: "unsearched", found: unsearched},
-		{name: "unfinished", found: unfinished},
+		{name: "complete", lookup: results.FindInTable, passes: true},
+		{name: "unsearched", lookup: unsearched},
+		{name: "unfinished", lookup: unfinished},
 	} {
-		if cell := table.Judge(table.Patched(), c.found); cell.Passes() != c.passes {
+		if cell := table.Judge(table.Patched(), c.lookup); cell.Passes() != c.passes {
 			t.Errorf("%s: the patch has the cell %+v, want Passes() = %v", c.name, cell, c.passes)
 		}
-		if _, ok := table.Needed(table.Patch(), c.found); ok != c.passes {
+		if _, ok := table.Needed(table.Patch(), c.lookup); ok != c.passes {
 			t.Errorf("%s: the table claims to know which nodes need the patch: %v, want %v", c.name, ok, c.passes)
 		}
 	}

@@ -5,18 +5,18 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 )
 
 // A Violation is a setup in which a search has found a property violated.
 type Violation struct {
 	Setup  engine.Setup
-	Answer explore.Answer
+	Answer explore.PropertyResult
 }
 
 // ViolationsElsewhere returns a violation for each declared setup that has one, and that runs the same code as setup with
 // other settings. It does not panic if the model does.
-func (t *Table) ViolationsElsewhere(setup engine.Setup, found fix.Found) (all []Violation) {
+func (t *Table) ViolationsElsewhere(setup engine.Setup, lookup assess.ResultLookup) (all []Violation) {
 	s := setup.Scenario()
 	for _, declared := range s.Setups {
 		other, _ := s.Named(declared.Name)
@@ -24,7 +24,7 @@ func (t *Table) ViolationsElsewhere(setup engine.Setup, found fix.Found) (all []
 		if other == setup || isKnown || !runsSameCode(setup, other) {
 			continue
 		}
-		r, isSearched := found(other)
+		r, isSearched := lookup(other)
 		if a, ok := t.chooseViolation(other, r); isSearched && ok {
 			all = append(all, Violation{other, a})
 		}
@@ -34,17 +34,17 @@ func (t *Table) ViolationsElsewhere(setup engine.Setup, found fix.Found) (all []
 
 // chooseViolation prefers a required property, and among those one that fails. A counterexample that only waits or reaches
 // a bound must not hide the failure of a later property.
-func (t *Table) chooseViolation(setup engine.Setup, r explore.Result) (a explore.Answer, ok bool) {
-	isRequired := func(a explore.Answer) bool { return a.Failed() && !a.Optional }
-	fails := func(a explore.Answer) bool {
+func (t *Table) chooseViolation(setup engine.Setup, r explore.Result) (a explore.PropertyResult, ok bool) {
+	isRequired := func(a explore.PropertyResult) bool { return a.Failed() && !a.Optional }
+	fails := func(a explore.PropertyResult) bool {
 		if !isRequired(a) {
 			return false
 		}
 		judged := Judgement{Fails: true} // a counterexample in which the model panics has no excuse
-		_ = engine.Contain(func() { judged = t.JudgeAnswer(setup, a) })
+		_ = engine.CatchPanic(func() { judged = t.JudgeAnswer(setup, a) })
 		return judged.Fails
 	}
-	for _, isPreferred := range []func(explore.Answer) bool{fails, isRequired, explore.Answer.Failed} {
+	for _, isPreferred := range []func(explore.PropertyResult) bool{fails, isRequired, explore.PropertyResult.Failed} {
 		if i := slices.IndexFunc(r.Answers, isPreferred); i >= 0 {
 			return r.Answers[i], true
 		}

@@ -8,12 +8,12 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/answer"
 	"interleave/engine/compare"
-	"interleave/engine/recording"
-	"interleave/engine/report/compared"
+	"interleave/engine/patchspec"
+	"interleave/engine/report/conformance"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
+	"interleave/engine/traceinfo"
 )
 
 // A Credit tells a reader who has only a picture or a file what it shows: a model or a recording, of what, and with
@@ -31,7 +31,7 @@ func Of(s *engine.Scenario) Credit {
 	if s.FromFile() {
 		return fileCredit(s)
 	}
-	if compared.Parse(s.Compared).Summary == "" {
+	if conformance.Parse(s.Compared).Summary == "" {
 		return modelCredit(s, "This is a model of ", describeUncompared(s))
 	}
 	return modelCredit(s, "This is a model of ", ", which was compared with real "+systems.Of(s).Name+".")
@@ -44,7 +44,7 @@ func OfRun(at address.Address) Credit {
 	if s.FromFile() {
 		return fileCredit(s)
 	}
-	comparison := compared.Parse(s.Compared)
+	comparison := conformance.Parse(s.Compared)
 	if comparison.Summary == "" {
 		return modelCredit(s, before, describeUncompared(s))
 	}
@@ -57,7 +57,7 @@ func OfRun(at address.Address) Credit {
 }
 
 // describeMocks returns the first sentence of the note on what the real runs have mocked, after a space, or "".
-func describeMocks(comparison compared.Comparison) string {
+func describeMocks(comparison conformance.Comparison) string {
 	mocks, _, _ := strings.Cut(comparison.NoteText("Mocked"), ". ")
 	if mocks == "" {
 		return ""
@@ -76,7 +76,7 @@ func modelCredit(s *engine.Scenario, before, after string) Credit {
 	if strings.HasPrefix(s.URL, "https://") || strings.HasPrefix(s.URL, "http://") {
 		c.URL = s.URL
 	}
-	if caveat := answer.Words(s.Answer, answer.Caveat); caveat != "" {
+	if caveat := patchspec.Words(s.AnswerText, patchspec.Caveat); caveat != "" {
 		c.After += " " + caveat
 	}
 	return c
@@ -84,7 +84,7 @@ func modelCredit(s *engine.Scenario, before, after string) Credit {
 
 // findRealRun returns the build that compared.txt lists for the preset of an address, and the preset's length. build
 // is "" unless the address has all of the preset's events, and the build took those too.
-func findRealRun(at address.Address, comparison compared.Comparison) (build string, steps int) {
+func findRealRun(at address.Address, comparison conformance.Comparison) (build string, steps int) {
 	setup, events, err := at.Scenario.Preset(at.Preset)
 	steps = len(events)
 	if err != nil || steps == 0 || !slices.Equal(events, at.Schedule[:min(steps, len(at.Schedule))]) {
@@ -104,21 +104,21 @@ func findRealRun(at address.Address, comparison compared.Comparison) (build stri
 // fileCredit names the source of an opened file. Its subject is the specification, or else the file's name.
 func fileCredit(s *engine.Scenario) Credit {
 	c := Credit{Subject: sentences.Escape(s.Issue), After: "). Interleave only draws it."}
-	switch recording.Of(s).Origin {
-	case recording.OriginLog:
+	switch traceinfo.Of(s).Origin {
+	case traceinfo.OriginLog:
 		c.Before = "This run comes from a program's log ("
-	case recording.OriginGraph:
-		c.Before = "This run is a path in a state graph that " + recording.Of(s).Graph + " wrote ("
+	case traceinfo.OriginGraph:
+		c.Before = "This run is a path in a state graph that " + traceinfo.Of(s).Graph + " wrote ("
 	default:
-		c.Before = "This run comes from a trace that " + recording.Of(s).Recorded + " recorded ("
+		c.Before = "This run comes from a trace that " + traceinfo.Of(s).Recorded + " recorded ("
 	}
 	return c
 }
 
 // OfPatch says where the patch of a model comes from, and names the newest code on which it was run. It may return "".
 func OfPatch(s *engine.Scenario) string {
-	caveat := answer.Words(s.Answer, answer.Caveat)
-	for _, run := range compared.Parse(s.Compared).Runs {
+	caveat := patchspec.Words(s.AnswerText, patchspec.Caveat)
+	for _, run := range conformance.Parse(s.Compared).Runs {
 		switch {
 		case run.IsRealFix:
 			return strings.TrimSpace(caveat + " The real patch was run on " + run.Builds[0].Name + ".")

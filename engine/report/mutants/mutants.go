@@ -18,7 +18,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/claim"
 	"interleave/engine/explore"
-	"interleave/engine/report/claims"
+	"interleave/engine/report/claimcheck"
 	"interleave/engine/story"
 )
 
@@ -88,7 +88,7 @@ func New(s *engine.Scenario) (*Lab, error) {
 		return nil, err
 	}
 	for _, c := range s.Claims {
-		if claims.Of(c) == claims.ByPreset && isClaimMet(context.Background(), s, c) {
+		if claimcheck.Of(c) == claimcheck.ByPreset && isClaimMet(context.Background(), s, c) {
 			l.claims = append(l.claims, c)
 		}
 	}
@@ -205,7 +205,7 @@ func (l *Lab) Try(ctx context.Context, mutation engine.Mutation) (Notice, error)
 		}
 		if differs == "" && (before.States != after.States || before.Transitions != after.Transitions) {
 			counts := fmt.Sprintf("%d states and %d transitions", after.States, after.Transitions)
-			differs = fmt.Sprintf("%s %s, not %d and %d", u.Words(), counts, before.States, before.Transitions)
+			differs = fmt.Sprintf("%s %s, not %d and %d", u.Label(), counts, before.States, before.Transitions)
 		}
 		by, what, failing := compareResults(before, after)
 		if panics.Load() {
@@ -215,7 +215,7 @@ func (l *Lab) Try(ctx context.Context, mutation engine.Mutation) (Notice, error)
 		}
 		if by != ByNothing && (n.By == ByNothing || by != ByLength) {
 			n.By = by
-			n.What = strings.TrimSpace(u.Words() + " " + what)
+			n.What = strings.TrimSpace(u.Label() + " " + what)
 			n.Failing = failing
 		}
 		if n.By != ByNothing && n.By != ByLength {
@@ -261,7 +261,7 @@ func (l *Lab) searchMutant(ctx context.Context, mutant *engine.Scenario, u engin
 // isClaimMet reports whether a claim still gets its expected answer, and its
 // control run a different answer. It is false if the model panics.
 func isClaimMet(ctx context.Context, mutant *engine.Scenario, c claim.Claim) bool {
-	r, err := claims.Execute(ctx, mutant, c, nil)
+	r, err := claimcheck.Execute(ctx, mutant, c, nil)
 	return err == nil && r.Met && r.Differs()
 }
 
@@ -284,7 +284,7 @@ func (l *Lab) firstChangedStory(mutant *engine.Scenario) string {
 
 // playStory plays a story in a scenario, and returns a panic as an error.
 func playStory(mutant *engine.Scenario, story story.Story) (scenes []engine.StoryPosition, err error) {
-	if f := engine.Contain(func() { scenes, err = mutant.Play(story) }); f != nil {
+	if f := engine.CatchPanic(func() { scenes, err = mutant.Play(story) }); f != nil {
 		return nil, f
 	}
 	return scenes, err
@@ -370,11 +370,11 @@ func compareResults(before, after explore.Result) (by By, what, failing string) 
 		}
 		switch {
 		case a.Verdict != b.Verdict:
-			if b.Verdict == engine.Broken || b.Verdict == engine.NotReached {
+			if b.Verdict == engine.Violated || b.Verdict == engine.NotReached {
 				failing = a.Name
 			}
 			return ByVerdict, fmt.Sprintf("%s %s", a.Name, b.Verdict), failing
-		case by == ByNothing && a.Found() && len(a.Schedule) != len(b.Schedule):
+		case by == ByNothing && a.HasSchedule() && len(a.Schedule) != len(b.Schedule):
 			by = ByLength
 			what = fmt.Sprintf("%s %d, not %d", a.Name, len(b.Schedule), len(a.Schedule))
 		}

@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/report/claims"
+	"interleave/engine/report/claimcheck"
 )
 
 // Guard names what violates a property or changes the answer to a claim. It
@@ -54,7 +54,7 @@ func (l *Lab) Guards(ctx context.Context, notices []Notice) ([]Guard, error) {
 		switch {
 		case count > 0:
 			g.By += fmt.Sprintf(" and %d mutants", count)
-		case claims.Of(c) == claims.BySearch:
+		case claimcheck.Of(c) == claimcheck.BySearch:
 			g.By += ", by search"
 		}
 		all = append(all, g)
@@ -75,16 +75,16 @@ func (l *Lab) propertyNames() []string {
 // mutation that violates it, or makes it unreachable.
 func (l *Lab) findWhatViolatesProperties(ctx context.Context, notices []Notice) (map[string]string, error) {
 	by := map[string]string{}
-	note := func(answers []explore.Answer, complete bool, what string) {
+	note := func(answers []explore.PropertyResult, complete bool, what string) {
 		for _, a := range answers {
 			isUnreachable := complete && a.Verdict == engine.NotReached
-			if by[a.Name] == "" && (a.Verdict == engine.Broken || isUnreachable) {
+			if by[a.Name] == "" && (a.Verdict == engine.Violated || isUnreachable) {
 				by[a.Name] = what
 			}
 		}
 	}
 	for i, u := range l.setups {
-		note(l.baselineResult(ctx, i).Answers, true, u.Words())
+		note(l.baselineResult(ctx, i).Answers, true, u.Label())
 	}
 	left := slices.DeleteFunc(l.propertyNames(), func(name string) bool { return by[name] != "" })
 	for _, n := range notices {

@@ -40,9 +40,9 @@ func (s Score) Total() int { return s.Used + s.Cost }
 
 // Judge scores an attempt at a challenge. t is the trace of the events that were played in the
 // given setup.
-func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Score {
+func Judge(c engine.ParsedChallenge, setup engine.Setup, t engine.Trace, taken Taken) Score {
 	s := Score{Cost: hintPrice * taken.Hints, Best: best(c)}
-	t = t.Ended()
+	t = t.Finalized()
 	if c.Mends() {
 		s.Used = len(changed(c, setup))
 		s.Why = describeFailure(c, t)
@@ -61,7 +61,7 @@ func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Scor
 	}
 	var p progress
 	for n := len(c.Events); n <= t.Len() && !s.Solved; n++ {
-		p = p.advance(c, t.Steps[n].State, t.Steps[n].Verdicts)
+		p = p.advance(c, t.Steps[n].State, t.Steps[n].Properties)
 		if p.meetsGoal(c, t.Machine) {
 			s.Solved = true
 			s.Used = n - len(c.Events)
@@ -72,7 +72,7 @@ func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Scor
 
 // best returns how many events the solution has or, if the challenge is to mend a run, how many
 // components it changes. It returns 0 if there is no solution.
-func best(c engine.Posed) int {
+func best(c engine.ParsedChallenge) int {
 	switch {
 	case c.Solution == "":
 		return 0
@@ -87,7 +87,7 @@ func best(c engine.Posed) int {
 }
 
 // changed returns the version choices in which setup differs from the challenge's setup.
-func changed(c engine.Posed, setup engine.Setup) []engine.Assignment {
+func changed(c engine.ParsedChallenge, setup engine.Setup) []engine.Assignment {
 	var all []engine.Assignment
 	for _, a := range setup.Against(c.Setup) {
 		for _, sw := range setup.Scenario().Switches {
@@ -101,16 +101,16 @@ func changed(c engine.Posed, setup engine.Setup) []engine.Assignment {
 
 // describeFailure returns why a run fails, or "" if it does not. A run fails if it violates a required property, or
 // if the property c.Completes is not met in the end. Events that cannot happen are ignored.
-func describeFailure(c engine.Posed, t engine.Trace) string {
+func describeFailure(c engine.ParsedChallenge, t engine.Trace) string {
 	if n := compare.FirstViolation(t, ""); n >= 0 {
-		for _, v := range t.Broken(n) {
-			if v.Defect() {
+		for _, v := range t.Violations(n) {
+			if v.IsRequiredViolation() {
 				return "“" + v.Title + "” is violated: " + v.Reason
 			}
 		}
 	}
-	for _, v := range t.Steps[t.Len()].Verdicts {
-		if v.Property == c.Completes && v.Outcome != engine.Reached && v.Reason != "" {
+	for _, v := range t.Steps[t.Len()].Properties {
+		if v.Property == c.Completes && v.Result != engine.Reached && v.Reason != "" {
 			return "nothing is violated, but “" + v.Title + "” is not met"
 		}
 	}
@@ -125,13 +125,13 @@ func describeUnavoidableFailure(setup engine.Setup, t engine.Trace) string {
 		schedule = append(schedule, t.Event(n).Event)
 	}
 	at := address.Of(setup.Scenario(), setup, schedule)
-	f := analysis.Analyze(analysis.Replaying(), at).Extended
-	if f == nil || f.IsKnown(f.Own) {
+	f := analysis.Analyze(analysis.ReplayOnly(), at).Extended
+	if f == nil || f.IsKnown(f.StepsBeforeTail) {
 		return ""
 	}
 	f = analysis.Analyze(nil, at).Extended
-	if f.At(f.Own) != analysis.Decided {
+	if f.OutcomeAt(f.StepsBeforeTail) != analysis.Inevitable {
 		return ""
 	}
-	return sentences.Uncapitalize(strings.TrimSuffix(f.Line(f.Own), "."))
+	return sentences.Uncapitalize(strings.TrimSuffix(f.Line(f.StepsBeforeTail), "."))
 }

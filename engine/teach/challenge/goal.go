@@ -17,21 +17,21 @@ type progress struct {
 }
 
 // advance returns the progress after a step to a state with the given verdicts.
-func (p progress) advance(c engine.Posed, state engine.State, verdicts []engine.PropertyStatus) progress {
-	isViolated := slices.ContainsFunc(verdicts, func(v engine.PropertyStatus) bool { return v.Defect() && v.Property == c.Property })
+func (p progress) advance(c engine.ParsedChallenge, state engine.State, verdicts []engine.PropertyStatus) progress {
+	isViolated := slices.ContainsFunc(verdicts, func(v engine.PropertyStatus) bool { return v.IsRequiredViolation() && v.Property == c.Property })
 	stillCounts := p.hasViolation && strings.HasPrefix(c.While, laterPrefix)
 	return progress{state, isViolated || stillCounts}
 }
 
 // progressAt returns the progress of a run at a step, which must not lie before the challenge's start.
-func progressAt(c engine.Posed, t engine.Trace, step int) (p progress) {
+func progressAt(c engine.ParsedChallenge, t engine.Trace, step int) (p progress) {
 	for _, s := range t.Steps[len(c.Events) : step+1] {
-		p = p.advance(c, s.State, s.Verdicts)
+		p = p.advance(c, s.State, s.Properties)
 	}
 	return p
 }
 
-func (p progress) meetsGoal(c engine.Posed, m engine.Machine) bool {
+func (p progress) meetsGoal(c engine.ParsedChallenge, m engine.Machine) bool {
 	if !p.hasViolation {
 		return false
 	}

@@ -14,7 +14,7 @@ const reachStates = 5000
 // DeadEnd reports whether a search has shown that no interleaving leads from a step of a run to the goal. since is
 // then the earliest step that is known to be a dead end. It returns false for a challenge without a solution, so
 // as not to give the answer away.
-func DeadEnd(c engine.Posed, t engine.Trace, step int) (since int, ok bool) {
+func DeadEnd(c engine.ParsedChallenge, t engine.Trace, step int) (since int, ok bool) {
 	if c.Mends() || c.Solution == "" {
 		return 0, false
 	}
@@ -37,12 +37,12 @@ func DeadEnd(c engine.Posed, t engine.Trace, step int) (since int, ok bool) {
 
 // FewestPresses returns how many presses on the buttons of a task lead from a state to its goal, or
 // -1 if no order of them does. isKnown is false if there are too many states to tell.
-func FewestPresses(c engine.Posed, from engine.State) (presses int, isKnown bool) {
+func FewestPresses(c engine.ParsedChallenge, from engine.State) (presses int, isKnown bool) {
 	return searchGoal(c, progress{}.advance(c, from, c.Setup.Machine().Check(from)))
 }
 
 // searchGoal is like [FewestPresses], but also counts what a run has achieved before its last state.
-func searchGoal(c engine.Posed, from progress) (presses int, isKnown bool) {
+func searchGoal(c engine.ParsedChallenge, from progress) (presses int, isKnown bool) {
 	m := c.Setup.Machine()
 	var buttons []int
 	for i, e := range m.Events() {

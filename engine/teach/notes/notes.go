@@ -62,7 +62,7 @@ func (d Draft) Stops(s *engine.Scenario) []Stop {
 		state, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, n.At)
 		all[i] = Stop{Note: n, State: state}
 		if err == nil && state.Compares() {
-			all[i].State = state.Alone(false)
+			all[i].State = state.SingleRun(false)
 		} else if err != nil {
 			all[i].State = address.Of(s, s.Default(), nil)
 			all[i].Problem = "The step of this note cannot be shown, so you see the start. " + err.Error()
@@ -78,7 +78,7 @@ func SharedSteps(a, b address.Address) int {
 
 // IsOn reports whether the state of a stop lies on the run of an address.
 func (s Stop) IsOn(run address.Address) bool {
-	return s.State.Setup == run.Setup && SharedSteps(s.State, run.At(len(run.Schedule))) == s.State.Step
+	return s.State.Setup == run.Setup && SharedSteps(s.State, run.AtStep(len(run.Schedule))) == s.State.Step
 }
 
 // Jump returns the sentences that tell the reader how the run changes from the previous stop to s, such as "Back
@@ -101,7 +101,7 @@ func (s Stop) Jump(before Stop, name func(engine.Setup) string) string {
 // Version names the setup of a stop. It is empty for the default one.
 func (s Stop) Version() string {
 	if setup := s.State.Setup; setup != s.State.Scenario.Default() {
-		return setup.Words()
+		return setup.Label()
 	}
 	return ""
 }

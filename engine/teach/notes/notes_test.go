@@ -198,7 +198,7 @@ func TestJump(t *testing.T) {
 		"v=om1.wait.om2.wait&e=a1.a1": "Now patched.",
 	} {
 		stops := notes.Draft{Notes: []notes.Note{{At: "e=a1.a1"}, {At: at}}}.Stops(hdds17458.Scenario())
-		if got := stops[1].Jump(stops[0], engine.Setup.Words); got != want {
+		if got := stops[1].Jump(stops[0], engine.Setup.Label); got != want {
 			t.Errorf("%s: %q, want %q", at, got, want)
 		}
 	}

@@ -62,11 +62,11 @@ func TestDraftScenarioAcceptsStory(t *testing.T) {
 			if got := visible(b.String()); got != want {
 				t.Fatalf("chapter %d has the text %q, want %q", c.N, got, want)
 			}
-			if !stop.IsOn(c.Shown.At) {
-				t.Fatalf("chapter %d shows %s, want the run of the note %+v", c.N, c.Shown.At, stop.Note)
+			if !stop.IsOn(c.Shown.Address) {
+				t.Fatalf("chapter %d shows %s, want the run of the note %+v", c.N, c.Shown.Address, stop.Note)
 			}
-			if c.Shown.At.Step != stop.State.Step {
-				t.Fatalf("chapter %d shows step %d, want %d", c.N, c.Shown.At.Step, stop.State.Step)
+			if c.Shown.Address.Step != stop.State.Step {
+				t.Fatalf("chapter %d shows step %d, want %d", c.N, c.Shown.Address.Step, stop.State.Step)
 			}
 			if (len(cells) > 0) != (len(stop.Places) > 0) {
 				t.Fatalf("chapter %d shows the cells %v, want some exactly if its note has places: %v", c.N, cells, stop.Places)

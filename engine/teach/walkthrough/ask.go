@@ -156,7 +156,7 @@ func (r questionRun) findRunWhereRight(o offeredAnswer) (where string, at addres
 		return "", at, fmt.Errorf("%s is not the outcome of %s: that is %s", value, run, quote.Input(got.Text))
 	}
 	name, _, _ := strings.Cut(strings.TrimPrefix(o.rightIn, "preset "), " ")
-	return "in the preset " + name, p.At, nil
+	return "in the preset " + name, p.Address, nil
 }
 
 // outcomesOfOtherRuns returns the outcomes of the same steps with other versions, and of each
@@ -172,7 +172,7 @@ func (r questionRun) outcomesOfOtherRuns() []outcome {
 		try(u, r.commands, "with "+describeOtherSetup(u, r.before.Setup))
 	}
 	p := partFromScene(r.scenario, r.before)
-	can, _ := p.trace.Next(p.At.Step)
+	can, _ := p.trace.Next(p.Address.Step)
 	for _, c := range can {
 		try(r.before.Setup, []string{"run " + c.Event.Code}, "if "+c.Words.Sentence+" instead")
 	}
@@ -182,7 +182,7 @@ func (r questionRun) outcomesOfOtherRuns() []outcome {
 // playForOutcome plays the given commands in a setup, from the step of the question, and returns
 // what the inspection command then prints. where names that run for the reader.
 func (r questionRun) playForOutcome(u engine.Setup, moves []string, where string) (outcome, error) {
-	calls := []string{"setup " + u.Words()}
+	calls := []string{"setup " + u.Label()}
 	if len(r.before.Schedule) > 0 {
 		calls = append(calls, "run "+r.scenario.Codes(r.before.Schedule), fmt.Sprintf("run at %d", r.before.Step))
 	}
@@ -197,16 +197,16 @@ func (r questionRun) playForOutcome(u engine.Setup, moves []string, where string
 }
 
 // outcomeFromOutput converts the output of the inspection command in the state of p to an outcome.
-func (r questionRun) outcomeFromOutput(p Part, output string) outcome {
+func (r questionRun) outcomeFromOutput(p NarratedState, output string) outcome {
 	if r.inspection.Command == "show" {
 		keys := p.matchingCellKeys(r.inspection.Args)
 		return outcome{
-			Choice: Choice{Text: joinCellValues(p, keys, cellValueInWords), At: p.At},
+			Choice: Choice{Text: joinCellValues(p, keys, cellValueInWords), At: p.Address},
 			values: joinCellValues(p, keys, func(c engine.Cell) string { return c.Value }),
 		}
 	}
 	text := r.outputAsAnswer(output)
-	return outcome{Choice{Text: text, At: p.At}, text}
+	return outcome{Choice{Text: text, At: p.Address}, text}
 }
 
 // cellValueInWords returns the value of a cell as a reader is shown it, or "nothing" for an empty
@@ -215,7 +215,7 @@ func cellValueInWords(c engine.Cell) string {
 	if c.Value == engine.Nothing && c.Says == "" {
 		return "nothing"
 	}
-	return c.Said()
+	return c.DisplayText()
 }
 
 // outputAsAnswer returns the output of the inspection command on one line, without the name of the
@@ -235,7 +235,7 @@ func (r questionRun) outputAsAnswer(output string) string {
 
 // joinCellValues formats the cells with the given keys and joins them with commas. If there are
 // several, each value follows the name of its component.
-func joinCellValues(p Part, keys []string, of func(engine.Cell) string) string {
+func joinCellValues(p NarratedState, keys []string, of func(engine.Cell) string) string {
 	var values []string
 	for _, key := range keys {
 		cell, _ := p.view.Cell(key)

@@ -31,13 +31,13 @@ const mostFlipped = 4
 // A Detour is an alternative to a move, which the reader can try and take back: another order of
 // events (a rival), or a flip of only some of the switches.
 type Detour struct {
-	Part              // its last state, and the text about that state; a flip may have no text
-	Key        string // names it in an address, in place of an answer
-	From       int    // the step at which it leaves the run of the chapter
-	Ending     Ending
-	Label      string   // of a rival: the order in a few words, with marks
-	Leads      bool     // of a rival: it is offered before the move
-	Components []string // of a flip: those that have the new version
+	NarratedState        // its last state, and the text about that state; a flip may have no text
+	Key           string // names it in an address, in place of an answer
+	From          int    // the step at which it leaves the run of the chapter
+	Ending        Ending
+	Label         string   // of a rival: the order in a few words, with marks
+	Leads         bool     // of a rival: it is offered before the move
+	Components    []string // of a flip: those that have the new version
 }
 
 // Detour returns the detour that a key names, or nil. The move may be nil.
@@ -86,7 +86,7 @@ func offersRivalOrder(b story.Block) bool {
 
 // playDetours plays the alternatives to the move m of block b, and returns them. before is the
 // state in which the reader chooses.
-func playDetours(m *Move, b story.Block, before Part) ([]Detour, error) {
+func playDetours(m *Move, b story.Block, before NarratedState) ([]Detour, error) {
 	lines := detourLines(b)
 	switch {
 	case m.IsFlip():
@@ -103,12 +103,12 @@ func playDetours(m *Move, b story.Block, before Part) ([]Detour, error) {
 
 // playRivalOrder parses a line "label | events | sentence" and plays its events. The sentence describes the state
 // after them, where the detour ends. It is an error if that run or its tail causes a failure.
-func playRivalOrder(m *Move, line string, before Part) (Detour, error) {
+func playRivalOrder(m *Move, line string, before NarratedState) (Detour, error) {
 	fields := strings.SplitN(line, " | ", 3)
 	if len(fields) < 3 || slices.Contains(fields, "") {
 		return Detour{}, errors.New(`write a rival as "~ its label | its events | a sentence on how it ends"`)
 	}
-	at := before.At
+	at := before.Address
 	events, unknown := at.Scenario.Schedule(fields[1])
 	if len(unknown) > 0 || len(events) == 0 {
 		return Detour{}, fmt.Errorf("%s has no event %s", at.Scenario.ID, quote.Input(append(unknown, fields[1])[0]))
@@ -119,8 +119,8 @@ func playRivalOrder(m *Move, line string, before Part) (Detour, error) {
 	d := Detour{Key: RivalKey, From: at.Step, Label: fields[0]}
 	schedule := slices.Concat(at.Schedule[:at.Step], events)
 	_, d.Ending = playToEnd(at.Setup, schedule)
-	d.Part = NewPart(address.Of(at.Scenario, at.Setup, schedule), fields[2])
-	for n := d.From + 1; n <= d.At.Step; n++ {
+	d.NarratedState = NewPart(address.Of(at.Scenario, at.Setup, schedule), fields[2])
+	for n := d.From + 1; n <= d.Address.Step; n++ {
 		if s := d.trace.Steps[n]; !s.Happened() {
 			return d, fmt.Errorf("the event %s of the rival cannot happen: %s", d.trace.Event(n).Code, s.Reason)
 		}
@@ -133,7 +133,7 @@ func playRivalOrder(m *Move, line string, before Part) (Detour, error) {
 
 // playPartialPatches plays each combination of a flip's switches, except none and all. A line
 // "components | sentence" gives the text for one combination.
-func playPartialPatches(m *Move, lines []string, before Part) ([]Detour, error) {
+func playPartialPatches(m *Move, lines []string, before NarratedState) ([]Detour, error) {
 	var all []Detour
 	keys := m.Components()
 	for set := 1; len(keys) <= mostFlipped && set < 1<<len(keys)-1; set++ {
@@ -143,12 +143,12 @@ func playPartialPatches(m *Move, lines []string, before Part) ([]Detour, error) 
 				d.Components = append(d.Components, key)
 			}
 		}
-		setup, err := before.At.Setup.With(m.assignmentsForComponents(d.Components)...)
+		setup, err := before.Address.Setup.With(m.assignmentsForComponents(d.Components)...)
 		if err != nil {
 			continue // the scenario has no such setup, so these switches go together
 		}
 		d.Key = partialPrefix + shortHash(strings.Join(d.Components, " "))
-		d.Part, d.Ending = playToEnd(setup, m.At.Schedule[:m.At.Step])
+		d.NarratedState, d.Ending = playToEnd(setup, m.At.Schedule[:m.At.Step])
 		all = append(all, d)
 	}
 	for _, line := range lines {

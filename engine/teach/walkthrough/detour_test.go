@@ -83,11 +83,11 @@ func TestEachSwitchActsAlone(t *testing.T) {
 		if !slices.Equal(d.Components, []string{want.on}) {
 			t.Errorf("detour %d switches %v, want only %s", i, d.Components, want.on)
 		}
-		if !d.At.Setup.Is(want.on, "wait") {
-			t.Errorf("the switch of %s leads to %s, want %s patched", want.on, d.At, want.on)
+		if !d.Address.Setup.Is(want.on, "wait") {
+			t.Errorf("the switch of %s leads to %s, want %s patched", want.on, d.Address, want.on)
 		}
-		if d.At.Setup.Is(want.off, "wait") {
-			t.Errorf("the switch of %s leads to %s, want %s unpatched", want.on, d.At, want.off)
+		if d.Address.Setup.Is(want.off, "wait") {
+			t.Errorf("the switch of %s leads to %s, want %s unpatched", want.on, d.Address, want.off)
 		}
 		if got := d.Ending.IsHarmless(); got != want.isEnough {
 			t.Errorf("the switch of %s avoids the failure: %v, want %v", want.on, got, want.isEnough)

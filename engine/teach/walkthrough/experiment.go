@@ -25,15 +25,15 @@ type Experiment struct {
 
 // A Trial is a cell of an [Experiment].
 type Trial struct {
-	Part               // the state at which its run stops, and the explanation
-	Key         string // names it in an address, in place of an answer
-	Row, Column int
-	From        int    // the step after which it plays
-	Mark        string // ✕ for a failure, ✓ for a good end, and ○ for neither
-	Result      string // a few words
-	Headline    string
-	IsKnown     bool // an earlier chapter has it, so the grid shows its result
-	IsPoint     bool // it makes the chapter's point, so "Show me" leads through it
+	NarratedState        // the state at which its run stops, and the explanation
+	Key           string // names it in an address, in place of an answer
+	Row, Column   int
+	From          int    // the step after which it plays
+	Mark          string // ✕ for a failure, ✓ for a good end, and ○ for neither
+	Result        string // a few words
+	Headline      string
+	IsKnown       bool // an earlier chapter has it, so the grid shows its result
+	IsPoint       bool // it makes the chapter's point, so "Show me" leads through it
 }
 
 // An axis is a column or a row.
@@ -97,8 +97,8 @@ func (r reader) readExperiment(c *Chapter, earlier []Chapter, from, to int) erro
 	e.arrange()
 	c.Experiment = e
 	c.Before = c.Shown
-	c.Shown = e.Trial(address.Revealed).Part
-	c.Before.At = c.Before.At.Dropped()
+	c.Shown = e.Trial(address.Revealed).NarratedState
+	c.Before.Address = c.Before.Address.Truncated()
 	return nil
 }
 
@@ -182,7 +182,7 @@ func (e *Experiment) arrange() {
 }
 
 // addTrial plays the cell of a line from the state of start, and compares the line with the model.
-func (e *Experiment) addTrial(fields []string, start Part) error {
+func (e *Experiment) addTrial(fields []string, start NarratedState) error {
 	place := strings.Fields(fields[0])
 	hasUnknownOption := len(place) > 2 && strings.Join(place[2:], " ") != "point"
 	if len(fields) != 6 || len(place) < 2 || hasUnknownOption {
@@ -215,10 +215,10 @@ func (e *Experiment) addTrial(fields []string, start Part) error {
 // play sets the trial's run. The run has the events of start and then the column's events, up to step rest. Events
 // that cannot happen with the row's versions are left out. It is an error if the trial is marked ✕ and the
 // column's whole run does not fail, or the other way round.
-func (t *Trial) play(start Part, row, column axis, rest int) error {
-	s := start.At.Scenario
-	prefix := start.At.Schedule[:start.At.Step]
-	setup, err := s.Setup(start.At.Setup.Words() + " " + row.set + " " + column.set)
+func (t *Trial) play(start NarratedState, row, column axis, rest int) error {
+	s := start.Address.Scenario
+	prefix := start.Address.Schedule[:start.Address.Step]
+	setup, err := s.Setup(start.Address.Setup.Label() + " " + row.set + " " + column.set)
 	if err != nil {
 		return err
 	}
@@ -250,7 +250,7 @@ func (t *Trial) play(start Part, row, column axis, rest int) error {
 	if _, end := playToEnd(setup, happened(len(all))); end.IsHarmless() == (t.Mark == "✕") {
 		return fmt.Errorf("the cell has %s, but the model says: %s", t.Mark, end.Says)
 	}
-	t.Part = NewPart(address.Of(s, setup, happened(rest)), "")
+	t.NarratedState = NewPart(address.Of(s, setup, happened(rest)), "")
 	t.From = len(happened(from))
 	return nil
 }

@@ -43,8 +43,8 @@ func TestExperiment(t *testing.T) {
 	}
 	first := w.Chapters[0].Experiment
 	second := w.Chapters[1].Experiment
-	if late := first.Trial("oldlate"); late.From != 18 || late.At.Step != 22 || late.IsKnown {
-		t.Errorf("the late cell plays from %d to %d; it is known: %v; want 18, 22 and false", late.From, late.At.Step, late.IsKnown)
+	if late := first.Trial("oldlate"); late.From != 18 || late.Address.Step != 22 || late.IsKnown {
+		t.Errorf("the late cell plays from %d to %d; it is known: %v; want 18, 22 and false", late.From, late.Address.Step, late.IsKnown)
 	}
 	if first.Trial(address.Revealed).Key != "oldearly" || first.Trial("newearly") != nil {
 		t.Error("the first experiment has another point, or a cell of the second")
@@ -55,7 +55,7 @@ func TestExperiment(t *testing.T) {
 	if known := second.Trial("oldearly"); !known.IsKnown || known.IsPoint || second.Trial("oldlate") != nil {
 		t.Errorf("the second grid has the earlier cell %+v, or one without a column", known)
 	}
-	if waits := second.Trial("newearly").At; waits.Step != 15 || !waits.Setup.Is("om2", "wait") {
+	if waits := second.Trial("newearly").Address; waits.Step != 15 || !waits.Setup.Is("om2", "wait") {
 		t.Errorf("the patched cell is %s: the event that cannot happen yet must be left out", waits)
 	}
 }
@@ -84,10 +84,10 @@ func TestArrangementLasts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	part := w.Chapters[1].Shown
-	drawing, _ := part.Trace().Scene(part.At.Step)
+	narrated := w.Chapters[1].Shown
+	drawing, _ := narrated.Trace().Scene(narrated.Address.Step)
 	var titles []string
-	places := part.Drawn(drawing.Node("om2"))
+	places := narrated.Drawn(drawing.Node("om2"))
 	for _, p := range places {
 		titles = append(titles, p.Title)
 	}

@@ -28,19 +28,19 @@ const drawMark = "{{draws "
 const placePrefix = "place "
 
 // Omits reports whether the diagram leaves a place out and keeps no space for it.
-func (p Part) Omits(place scene.Place) bool {
+func (p NarratedState) Omits(place scene.Place) bool {
 	return slices.Contains(p.omitted, placePrefix+place.ID()) || p.drawn != nil && !slices.Contains(p.drawn, placePrefix+place.ID())
 }
 
 // OmitsNode reports whether the diagram leaves a node out and keeps no space for it.
-func (p Part) OmitsNode(n scene.Node) bool {
+func (p NarratedState) OmitsNode(n scene.Node) bool {
 	namesNodes := slices.ContainsFunc(p.drawn, func(key string) bool { return !strings.HasPrefix(key, placePrefix) })
 	return slices.Contains(p.omitted, n.Key) || namesNodes && !slices.Contains(p.drawn, n.Key)
 }
 
 // Drawn returns the places of a node that the diagram does not omit, in the order of a line {{draws …}}. An arrow
 // remains only if it still leads to the same place, directly or through a queue that the line has put between the two.
-func (p Part) Drawn(n scene.Node) []scene.Place {
+func (p NarratedState) Drawn(n scene.Node) []scene.Place {
 	places := slices.DeleteFunc(slices.Clone(n.Places), p.Omits)
 	position := func(place scene.Place) int { return slices.Index(p.drawn, placePrefix+place.ID()) }
 	slices.SortStableFunc(places, func(a, b scene.Place) int { return position(a) - position(b) })
@@ -68,7 +68,7 @@ func followsIn(n scene.Node, place, next scene.Place) bool {
 }
 
 // IsArranged reports whether a line {{draws …}} has chosen what the diagram omits.
-func (p Part) IsArranged() bool { return p.drawn != nil }
+func (p NarratedState) IsArranged() bool { return p.drawn != nil }
 
 // keepArrangements lets a line {{draws …}} apply to the following main chapters too, until one has its own line. A
 // summary does not inherit the line.
@@ -79,19 +79,19 @@ func (w *Walkthrough) keepArrangements() {
 		if own := c.First().drawn; own != nil || c.Summary {
 			drawn = own
 		}
-		c.eachPart(func(p *Part) { p.drawn = drawn })
+		c.eachPart(func(p *NarratedState) { p.drawn = drawn })
 	}
 }
 
 // eachPart calls visit with each state of the chapter.
-func (c *Chapter) eachPart(visit func(*Part)) {
+func (c *Chapter) eachPart(visit func(*NarratedState)) {
 	visit(&c.Before)
 	visit(&c.Shown)
 	for i := 0; c.Move != nil && i < len(c.Move.Detours); i++ {
-		visit(&c.Move.Detours[i].Part)
+		visit(&c.Move.Detours[i].NarratedState)
 	}
 	for i := 0; c.Experiment != nil && i < len(c.Experiment.Trials); i++ {
-		visit(&c.Experiment.Trials[i].Part)
+		visit(&c.Experiment.Trials[i].NarratedState)
 	}
 }
 
@@ -128,24 +128,26 @@ func splitNames(list string) []string {
 }
 
 // IsBlank reports whether a place of a node has not been introduced yet.
-func (p Part) IsBlank(n scene.Node, place scene.Place) bool {
+func (p NarratedState) IsBlank(n scene.Node, place scene.Place) bool {
 	return slices.Contains(p.blank, n.Key) || slices.Contains(p.blank, placePrefix+place.ID())
 }
 
 // Introduces reports whether the part names a place among those that it introduces.
-func (p Part) Introduces(place scene.Place) bool {
+func (p NarratedState) Introduces(place scene.Place) bool {
 	return slices.Contains(p.introduces, placePrefix+place.ID())
 }
 
 // IsBlankMark reports whether a mark under a place has not been introduced yet.
-func (p Part) IsBlankMark(m scene.Mark) bool { return slices.Contains(p.blank, labelWithoutNumber(m)) }
+func (p NarratedState) IsBlankMark(m scene.Mark) bool {
+	return slices.Contains(p.blank, labelWithoutNumber(m))
+}
 
 // labelWithoutNumber returns the label of a mark without its number.
 func labelWithoutNumber(m scene.Mark) string { return strings.TrimRight(m.Label, " 0123456789–") }
 
 // readIntroducedAndOmitted records in p the names that the blocks from..to-1 introduce, omit or outline. It
 // is an error if the diagram of p lacks one of them.
-func (r reader) readIntroducedAndOmitted(p *Part, from, to int) error {
+func (r reader) readIntroducedAndOmitted(p *NarratedState, from, to int) error {
 	for i := from; i < to; i++ {
 		for line := range strings.Lines(r.blocks[i].Text) {
 			line = strings.TrimSpace(line)
@@ -169,8 +171,8 @@ func (r reader) readIntroducedAndOmitted(p *Part, from, to int) error {
 			}
 			for _, name := range splitNames(list) {
 				key, err := p.resolveDiagramName(name)
-				if patched, ok := p.At.Scenario.Patched(); err != nil && ok && names == &p.drawn {
-					if other, missing := NewPart(address.Of(p.At.Scenario, patched, nil), "").resolveDiagramName(name); missing == nil {
+				if patched, ok := p.Address.Scenario.Patched(); err != nil && ok && names == &p.drawn {
+					if other, missing := NewPart(address.Of(p.Address.Scenario, patched, nil), "").resolveDiagramName(name); missing == nil {
 						key = other
 						err = nil
 					}
@@ -188,10 +190,10 @@ func (r reader) readIntroducedAndOmitted(p *Part, from, to int) error {
 // resolveDiagramName returns the key of the node or place, or the name of the mark, that a story's
 // name refers to. A story may name a place by its title or its key, so that a reworded title need
 // not change it.
-func (p Part) resolveDiagramName(name string) (string, error) {
+func (p NarratedState) resolveDiagramName(name string) (string, error) {
 	var titles, others []string
 	key := ""
-	drawing, _ := p.trace.Scene(p.At.Step)
+	drawing, _ := p.trace.Scene(p.Address.Step)
 	for _, n := range drawing.Nodes {
 		others = append(others, n.Key)
 		for _, place := range n.Places {
@@ -240,7 +242,7 @@ func (w *Walkthrough) hideUntilIntroduced() {
 			}
 		}
 		if c.Experiment != nil {
-			c.eachPart(func(p *Part) {
+			c.eachPart(func(p *NarratedState) {
 				p.blank = c.Before.blank
 				p.omitted = c.Before.omitted
 			})
@@ -254,7 +256,7 @@ func (w *Walkthrough) hideUntilIntroduced() {
 func (d *Detour) changedPlacesInText() (keys []string) {
 	told, _ := d.Told()
 	start, _ := d.trace.Scene(d.From)
-	end, _ := d.trace.Scene(d.At.Step)
+	end, _ := d.trace.Scene(d.Address.Step)
 	for _, n := range end.Nodes {
 		for _, place := range n.Places {
 			isTold := slices.ContainsFunc(place.AllCells(), func(key string) bool { return slices.Contains(told, key) })
@@ -268,9 +270,9 @@ func (d *Detour) changedPlacesInText() (keys []string) {
 
 // Unseen returns the cells that the text of a part mentions, although all places that show them are
 // blank or omitted.
-func (p Part) Unseen() []string {
+func (p NarratedState) Unseen() []string {
 	told, _ := p.Told()
-	drawing, _ := p.trace.Scene(p.At.Step)
+	drawing, _ := p.trace.Scene(p.Address.Step)
 	isDrawn := map[string]bool{}
 	for _, n := range drawing.Nodes {
 		for _, place := range n.Places {

@@ -34,8 +34,8 @@ const introductions = `## The harm
 `
 
 // missing returns what the diagram of a part does not draw of om1.
-func missing(p walkthrough.Part) string {
-	drawing, _ := p.Trace().Scene(p.At.Step)
+func missing(p walkthrough.NarratedState) string {
+	drawing, _ := p.Trace().Scene(p.Address.Step)
 	var names []string
 	for _, place := range drawing.Node("om1").Places {
 		if p.IsBlank(drawing.Node("om1"), place) || p.Omits(place) {
@@ -54,16 +54,16 @@ func TestPlacesWaitForTheirChapter(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, c := range []struct {
-		part walkthrough.Part
-		want string
+		narrated walkthrough.NarratedState
+		want     string
 	}{
 		{w.Chapters[0].Shown, "Raft log, a mark, Table cache, To evict"},
 		{w.Chapters[1].Before, "a mark, Table cache, RocksDB, To evict"},
 		{w.Chapters[1].Shown, "RocksDB, To evict"},
 		{w.Chapters[2].Shown, "To evict"},
 	} {
-		if got := missing(c.part); got != c.want || strings.Contains(c.part.Text, "{{") {
-			t.Errorf("part %d lacks %q, want %q; its text is %q", i+1, got, c.want, c.part.Text)
+		if got := missing(c.narrated); got != c.want || strings.Contains(c.narrated.Text, "{{") {
+			t.Errorf("part %d lacks %q, want %q; its text is %q", i+1, got, c.want, c.narrated.Text)
 		}
 	}
 }

@@ -32,7 +32,7 @@ func (l *Lecture) playAll() error {
 	var mistakes []error
 	for _, stop := range l.Stops {
 		var err error
-		if panicked := engine.Contain(func() { _, err = stop.Read() }); panicked != nil {
+		if panicked := engine.CatchPanic(func() { _, err = stop.Read() }); panicked != nil {
 			err = l.errorAt(stop.line, "the model of %s fails: %v", stop.At.Scenario.ID, panicked)
 		}
 		// The stops of a bug share its mistake, and so do the chapters that draw it.
@@ -80,14 +80,14 @@ func hasAnyPrefix(line string, prefixes ...string) bool {
 
 // checkMarks returns an error for the first mark in a text of a section that the state of p cannot fill in, that the
 // glossary lacks, or that is not closed.
-func (l *Lecture) checkMarks(section lectureSection, p Part, text string) error {
+func (l *Lecture) checkMarks(section lectureSection, p NarratedState, text string) error {
 	for _, mark := range Marks(text) {
 		if _, err := p.Fill(mark); err != nil {
 			return l.errorAt(section.lineWith("{{"+mark+"}}"), "{{%s}} cannot be filled in: %v", mark, err)
 		}
 	}
 	for _, term := range termPattern.FindAllStringSubmatch(text, -1) {
-		if _, ok := systems.Of(p.At.Scenario).Term(term[1]); !ok {
+		if _, ok := systems.Of(p.Address.Scenario).Term(term[1]); !ok {
 			const advice = "add it to the Glossary of the scenario's System, or write it without brackets"
 			return l.errorAt(section.lineWith(term[0]), "the glossary has no [[%s]]: %s", term[1], advice)
 		}

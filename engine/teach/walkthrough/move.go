@@ -41,7 +41,7 @@ func cutMoveInstruction(b story.Block) (text string, ok bool) {
 
 // readMove returns the move that the command of block i stands for, or nil if the block does not
 // hand its command to the reader.
-func (r reader) readMove(i int, before Part) (*Move, error) {
+func (r reader) readMove(i int, before NarratedState) (*Move, error) {
 	text, ok := cutMoveInstruction(r.blocks[i])
 	if !ok {
 		return nil, nil
@@ -50,13 +50,13 @@ func (r reader) readMove(i int, before Part) (*Move, error) {
 		return nil, errors.New("a chapter has one move: begin another chapter for the next one")
 	}
 	after := partFromScene(r.scenario, r.scenes[i])
-	m := &Move{Text: text, At: after.At}
+	m := &Move{Text: text, At: after.Address}
 	for _, sw := range r.scenario.Switches {
-		if after.At.Setup.Get(sw.Key) != before.At.Setup.Get(sw.Key) {
+		if after.Address.Setup.Get(sw.Key) != before.Address.Setup.Get(sw.Key) {
 			m.Switches = append(m.Switches, sw)
 		}
 	}
-	changes := after.At.Setup.Against(before.At.Setup)
+	changes := after.Address.Setup.Against(before.Address.Setup)
 	if i := slices.IndexFunc(changes, m.lacksSwitchFor); i >= 0 {
 		return nil, fmt.Errorf("a patch switch cannot change the setting %s: choose it above the move", changes[i].Key)
 	}
@@ -64,13 +64,13 @@ func (r reader) readMove(i int, before Part) (*Move, error) {
 		return m, nil
 	}
 	step, fresh, _ := after.Since(before)
-	if fresh || step == after.At.Step {
+	if fresh || step == after.Address.Step {
 		return nil, errors.New(`the command of a move continues the run or changes a version: write one like "> run to 15" or "> under om2=wait"`)
 	}
 	if s := after.trace.Steps[step+1]; !s.Happened() {
 		return nil, fmt.Errorf("the reader cannot make this move: %s", s.Reason)
 	}
-	m.At = after.At.At(step + 1)
+	m.At = after.Address.AtStep(step + 1)
 	m.Event = after.trace.Event(step + 1)
 	m.Sentence = after.trace.Words(step + 1).Sentence
 	return m, nil

@@ -57,11 +57,11 @@ func TestMoves(t *testing.T) {
 	if want := "Let {{om2}} apply the entry."; m.Text != want {
 		t.Errorf("the first move has the text %q, want %q", m.Text, want)
 	}
-	if got := c.First(); got.Text != "Before." || got.At.Step != 14 {
-		t.Errorf("before the move, the chapter shows %q at step %d, want %q at step 14", got.Text, got.At.Step, "Before.")
+	if got := c.First(); got.Text != "Before." || got.Address.Step != 14 {
+		t.Errorf("before the move, the chapter shows %q at step %d, want %q at step 14", got.Text, got.Address.Step, "Before.")
 	}
-	if got := c.Shown; got.Text != "After." || got.At.Step != 16 {
-		t.Errorf("after the move, the chapter shows %q at step %d, want %q at step 16", got.Text, got.At.Step, "After.")
+	if got := c.Shown; got.Text != "After." || got.Address.Step != 16 {
+		t.Errorf("after the move, the chapter shows %q at step %d, want %q at step 16", got.Text, got.Address.Step, "After.")
 	}
 	c = w.Chapters[1]
 	m = c.Move

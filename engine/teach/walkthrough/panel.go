@@ -15,10 +15,10 @@ import (
 // lecture teaches.
 type Panel struct {
 	Stop
-	Of      *Walkthrough // has that chapter
-	Failure Part         // the state with which that chapter ends, and the panel's caption
-	Waited  Part         // the same at the end of the tail of that state
-	Settles bool         // the replicas have differed, and agree at the end of the tail
+	Of      *Walkthrough  // has that chapter
+	Failure NarratedState // the state with which that chapter ends, and the panel's caption
+	Waited  NarratedState // the same at the end of the tail of that state
+	Settles bool          // the replicas have differed, and agree at the end of the tail
 }
 
 // findPanels returns a panel for each line {{beside ID CHAPTER | Caption}} of a section, with only its stop and caption.
@@ -38,7 +38,7 @@ func (l *Lecture) findPanels(section lectureSection) (panels []Panel, err error)
 		if n < 0 {
 			return nil, l.errorAt(section.line+i, "the lecture teaches no chapter %s%s", quote.Input(chapter), engine.Suggest(chapter, taught))
 		}
-		panels = append(panels, Panel{Stop: l.Stops[n], Failure: Part{Text: strings.ReplaceAll(captions, " | ", "\n\n")}})
+		panels = append(panels, Panel{Stop: l.Stops[n], Failure: NarratedState{Text: strings.ReplaceAll(captions, " | ", "\n\n")}})
 	}
 	return panels, nil
 }
@@ -58,7 +58,7 @@ func (l *Lecture) playPanels(section lectureSection) ([]Panel, error) {
 		caption := p.Failure.Text
 		p.Failure = p.Of.Chapters[n].Shown
 		p.Failure.Text = caption
-		failure := p.Failure.At.Dropped()
+		failure := p.Failure.Address.Truncated()
 		run := analysis.Analyze(nil, failure).Extended
 		p.Settles = run.Replicas().SettledFrom() >= 0
 		p.Waited = p.Failure.movedTo(address.Of(failure.Scenario, failure.Setup, run.Schedule))

@@ -18,14 +18,14 @@ const outlineMark = "{{outlines "
 type placeName struct{ node, place string }
 
 // Outlines reports whether the part lists a place in its line {{outlines …}}.
-func (p Part) Outlines(n scene.Node, place scene.Place) bool {
+func (p NarratedState) Outlines(n scene.Node, place scene.Place) bool {
 	return slices.Contains(p.outlined, placeName{n.Key, place.ID()}) || slices.Contains(p.outlined, placeName{place: place.ID()})
 }
 
 func isOutlineLine(line string) bool { return strings.HasPrefix(line, outlineMark) }
 
 // readOutlines adds the places of a line {{outlines …}} to p.
-func (p *Part) readOutlines(line string) error {
+func (p *NarratedState) readOutlines(line string) error {
 	for _, name := range splitNames(strings.TrimPrefix(line, outlineMark)) {
 		found, err := p.findPlace(name)
 		if err != nil {
@@ -37,9 +37,9 @@ func (p *Part) readOutlines(line string) error {
 }
 
 // findPlace resolves a title or a key of a place, which may follow the key of a node: "d3 Merkle tree".
-func (p Part) findPlace(name string) (placeName, error) {
+func (p NarratedState) findPlace(name string) (placeName, error) {
 	var known []string
-	drawing, _ := p.trace.Scene(p.At.Step)
+	drawing, _ := p.trace.Scene(p.Address.Step)
 	for _, n := range drawing.Nodes {
 		title, hasNode := strings.CutPrefix(name, n.Key+" ")
 		for _, place := range n.Places {
@@ -57,7 +57,7 @@ func (p Part) findPlace(name string) (placeName, error) {
 }
 
 // fillPointer fills in the mark {{at TARGET: words}}, whose target is a place or patterns of cells.
-func fillPointer(p Part, arg string) (Mark, error) {
+func fillPointer(p NarratedState, arg string) (Mark, error) {
 	target, words, _ := strings.Cut(arg, ": ")
 	if words == "" {
 		return Mark{}, errors.New("write a place or cells, a colon, and the words: {{at om2 Table cache: its cache}}")

@@ -106,7 +106,7 @@ func (r reader) readChapter(from, to int) (c Chapter, err error) {
 	// What stands right above the question or the move is part of it, not of the outcome.
 	c.Before.Text = joinParagraphs(c.Before.Text, told[r.blocks[turn].Line])
 	c.Shown.Text = r.joinNarration(told, turn+1, to)
-	c.Before.At = c.Before.At.Dropped() // the later events would give the answer away
+	c.Before.Address = c.Before.Address.Truncated() // the later events would give the answer away
 	err = errors.Join(
 		r.readIntroducedAndOmitted(&c.Before, from, turn+1),
 		r.readIntroducedAndOmitted(&c.Shown, turn+1, to),
@@ -143,7 +143,7 @@ func (r reader) readMoveAndQuestion(c *Chapter, from, turn, to int) (err error) 
 		before += "\n" + c.Move.Text
 		for _, d := range c.Move.Detours {
 			before += "\n" + d.Label
-			if err := r.checkPlaceholders(d.Part, turn, turn+1, d.Text); err != nil {
+			if err := r.checkPlaceholders(d.NarratedState, turn, turn+1, d.Text); err != nil {
 				return err
 			}
 		}
@@ -165,7 +165,7 @@ func (r reader) readMoveAndQuestion(c *Chapter, from, turn, to int) (err error) 
 
 // checkPlaceholders returns an error for each mark in text that the state of p cannot fill in. The
 // text is from the blocks from..to-1.
-func (r reader) checkPlaceholders(p Part, from, to int, text string) error {
+func (r reader) checkPlaceholders(p NarratedState, from, to int, text string) error {
 	var all []error
 	for _, mark := range Marks(text) {
 		if _, err := p.Fill(mark); err != nil {
@@ -262,7 +262,7 @@ func joinParagraphs(a, b string) string { return strings.TrimSpace(a + "\n\n" + 
 
 // buildPart returns the narration of the blocks from..to-1 with the state after the last of them.
 // It also records the cells that their "show" commands print.
-func (r reader) buildPart(told map[int]string, from, to int) Part {
+func (r reader) buildPart(told map[int]string, from, to int) NarratedState {
 	p := partFromScene(r.scenario, r.scenes[to-1])
 	p.Text = r.joinNarration(told, from, to)
 	for _, b := range r.blocks[from:to] {

@@ -56,5 +56,5 @@ func (r reader) stripsAddress(words string) (address.Address, error) {
 	if scene.Step == 0 {
 		return address.Address{}, errors.New("the start has no event to move: write a step from 1")
 	}
-	return partFromScene(r.scenario, scene).At.Moved(address.Move{To: scene.Step}), nil
+	return partFromScene(r.scenario, scene).Address.Moved(address.Move{To: scene.Step}), nil
 }

@@ -36,8 +36,8 @@ type Chapter struct {
 	Claims []claim.Claim // that it shows
 	Ask    *Question     // nil: it asks nothing
 	Move   *Move         // nil: the reader makes none
-	Before Part          // what stands beside the question or the move; empty without them
-	Shown  Part
+	Before NarratedState // what stands beside the question or the move; empty without them
+	Shown  NarratedState
 
 	Takeaway Takeaway
 	Versus   *Versus // nil: it draws one run
@@ -54,7 +54,7 @@ func (c Chapter) Waits() bool { return c.Ask != nil || c.Move != nil || c.Experi
 func (c Chapter) Asks() bool { return c.Ask != nil || c.Move.Rival() != nil || c.Experiment != nil }
 
 // First returns the part that a reader sees first.
-func (c Chapter) First() Part {
+func (c Chapter) First() NarratedState {
 	if c.Waits() {
 		return c.Before
 	}

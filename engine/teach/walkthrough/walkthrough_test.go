@@ -63,8 +63,8 @@ func TestQuestion(t *testing.T) {
 		t.Errorf("beside the question stands %q, after it %q; want %q and %q",
 			c.Before.Text, c.Shown.Text, "Before.\n\nAbove the question.", "After.")
 	}
-	if c.Before.At.Step != 14 || len(c.Before.At.Schedule) != 14 || c.Shown.At.String() != "/s/hdds-17458?k=15&p=report" {
-		t.Errorf("the states are %s and %s, want step 14 of 14 and /s/hdds-17458?k=15&p=report", c.Before.At, c.Shown.At)
+	if c.Before.Address.Step != 14 || len(c.Before.Address.Schedule) != 14 || c.Shown.Address.String() != "/s/hdds-17458?k=15&p=report" {
+		t.Errorf("the states are %s and %s, want step 14 of 14 and /s/hdds-17458?k=15&p=report", c.Before.Address, c.Shown.Address)
 	}
 	var choices []string
 	for _, o := range c.Ask.Choices {

@@ -2,7 +2,7 @@
 // the cards, Run's banner, pictures, comments and the terminal only print its [Result], so they cannot disagree.
 // docs/reference.md states the rules.
 //
-// A report's answer.txt only says what to search and to replay: see package [interleave/engine/answer]. Begin with [Of].
+// A report's answer.txt only says what to search and to replay: see package [interleave/engine/patchspec]. Begin with [Of].
 // Then each of these methods adds to the one before, and costs more:
 //
 //   - [Plan.JudgeRows] compares the patch with the unpatched version.

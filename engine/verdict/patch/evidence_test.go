@@ -6,7 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/explore/rollout"
+	"interleave/engine/explore/checkplan"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/hdds16810"
 	"interleave/scenarios/hdds17579"
@@ -18,7 +18,7 @@ func TestCounterexampleAtABoundConfirmsNothing(t *testing.T) {
 	table := patch.Of(report("hdds-16810")).Table
 	for _, setup := range table.Setups() {
 		r, _ := stored(setup)
-		i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return table.JudgeAnswer(setup, a).Bound != "" })
+		i := slices.IndexFunc(r.Answers, func(a explore.PropertyResult) bool { return table.JudgeAnswer(setup, a).Bound != "" })
 		if i < 0 || setup.Name() == "" {
 			continue
 		}
@@ -36,13 +36,13 @@ func TestSearchOfAReaderIsNoEvidence(t *testing.T) {
 	for setup, isDeclared := range map[string]bool{"patched-twice": true, "om1=patched om2=never elections=2": false} {
 		s := clustertest.Purge("finds: x; kind note; search " + setup)
 		plan := patch.Of(s)
-		found := searching(t)
+		lookup := searching(t)
 		randomRuns := func(setup engine.Setup) (explore.Result, bool) {
-			r, _ := found(setup)
+			r, _ := lookup(setup)
 			r.Simulation = &explore.Simulation{Runs: 10}
 			return r, true
 		}
-		p := pointX(t, plan.Points(plan.Judge(found), patch.Searches{Found: found, Simulated: randomRuns}))
+		p := pointX(t, plan.Points(plan.Judge(lookup), patch.Searches{Lookup: lookup, Simulated: randomRuns}))
 		if isConfirmed := p.Doubt == ""; isConfirmed != isDeclared {
 			t.Errorf("the point about %q has the doubt %q, want it confirmed: %v", setup, p.Doubt, isDeclared)
 		}
@@ -73,13 +73,13 @@ func TestRecordingShowsOnlyItsOwnCell(t *testing.T) {
 		text string
 		want []int // the columns that the recording shows
 	}{
-		"the failure":         {text: bug + "reproduced: x; preset report; recorded report" + stale, want: []int{rollout.UnpatchedColumn}},
-		"the cure":            {text: "fixes: x; preset patched" + found, want: []int{rollout.PatchColumn}},
-		"a remaining failure": {text: bug + "leaves: x; kind limit; preset limit" + followed, want: []int{rollout.PatchColumn}},
+		"the failure":         {text: bug + "reproduced: x; preset report; recorded report" + stale, want: []int{checkplan.UnpatchedColumn}},
+		"the cure":            {text: "fixes: x; preset patched" + found, want: []int{checkplan.PatchColumn}},
+		"a remaining failure": {text: bug + "leaves: x; kind limit; preset limit" + followed, want: []int{checkplan.PatchColumn}},
 		"no recording":        {text: bug + "reproduced: x; preset report"},
 		"another trigger":     {text: bug + "reproduced: x; preset restart; recorded restart" + stale},
 		"another cure":        {text: bug + "fixes: x; row services; preset service" + found},
-		"a refused request":   {text: writes + "; recorded patched/admission-fixed om2/status=LEADER_AND_READY om2/last=4", want: []int{rollout.PatchColumn}},
+		"a refused request":   {text: writes + "; recorded patched/admission-fixed om2/status=LEADER_AND_READY om2/last=4", want: []int{checkplan.PatchColumn}},
 		"no such request":     {text: writes + found},
 	} {
 		s := withAnswer(hdds17579.Scenario(), c.text)
@@ -89,7 +89,7 @@ func TestRecordingShowsOnlyItsOwnCell(t *testing.T) {
 			t.Errorf("%s: the point has the doubt %q, want none", name, p.Doubt)
 		}
 		var got []int
-		for _, column := range []int{rollout.UnpatchedColumn, rollout.PatchColumn} {
+		for _, column := range []int{checkplan.UnpatchedColumn, checkplan.PatchColumn} {
 			if row := g.RowOf(p); row >= 0 && patch.Of(s).ShowsCell(p, g.Rows[row], column) {
 				got = append(got, column)
 			}

@@ -7,13 +7,13 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
-	"interleave/engine/explore/rollout"
+	"interleave/engine/explore/checkplan"
 	"interleave/engine/sentences"
 )
 
 // HasFollowUps reports whether the report declares a follow-up.
 func (p *Plan) HasFollowUps() bool {
-	return slices.ContainsFunc(p.Table.Grid.Columns, rollout.Column.IsFollowUp)
+	return slices.ContainsFunc(p.Table.Grid.Columns, checkplan.Column.IsFollowUp)
 }
 
 // FollowUpOf returns the column of the follow-up that all nodes of a setup have, with no further change.

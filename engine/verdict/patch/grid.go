@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/explore/rollout"
+	"interleave/engine/explore/checkplan"
+	"interleave/engine/report/assess"
 	"interleave/engine/report/checktable"
-	"interleave/engine/report/fix"
 )
 
 // A Grid is a [Result] with a column for every fix. Callers must not modify it.
@@ -18,21 +18,21 @@ type Grid struct {
 
 // A Column is one fix.
 type Column struct {
-	rollout.Column
+	checkplan.Column
 	Setup engine.Setup // has the fix, and the default settings
 	Notes []ColumnNote
 }
 
 // Compare returns the result with the follow-ups and the other fixes, as far as their searches are known by now.
-func (p *Plan) Compare(found fix.Found) Grid {
+func (p *Plan) Compare(lookup assess.ResultLookup) Grid {
 	if known := p.grid.Load(); known != nil {
 		return *known
 	}
-	g := Grid{Result: p.Judge(found)}
+	g := Grid{Result: p.Judge(lookup)}
 	if !g.HasPatch() {
 		return g
 	}
-	j := p.newJudge(found)
+	j := p.newJudge(lookup)
 	columns := p.Table.Grid.Columns
 	g.Rows = slices.Clone(g.Rows)
 	for i, row := range g.Rows {
@@ -41,7 +41,7 @@ func (p *Plan) Compare(found fix.Found) Grid {
 	for i, column := range columns {
 		setup, _ := column.In(Without(p.scenario.Default()))
 		g.Columns = append(g.Columns, Column{Column: column, Setup: setup})
-		if i <= rollout.PatchColumn {
+		if i <= checkplan.PatchColumn {
 			continue
 		}
 		if row, ok := j.sideEffect(g.Rows, i); ok {
@@ -114,9 +114,9 @@ func (p *Plan) violatedBy(cell Cell) (properties []string) {
 			properties = appendNew(properties, s.Answer.Name)
 		}
 	}
-	for _, step := range p.source.Replay(cell.Run.Setup, cell.Run.Schedule).Steps {
-		for _, v := range step.Verdicts {
-			if v.Outcome == engine.Broken {
+	for _, step := range p.backend.Replay(cell.Run.Setup, cell.Run.Schedule).Steps {
+		for _, v := range step.Properties {
+			if v.Result == engine.Violated {
 				properties = appendNew(properties, v.Property)
 			}
 		}

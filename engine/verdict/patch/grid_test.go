@@ -12,9 +12,9 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
+	"interleave/engine/explore/checkplan"
 	"interleave/engine/explore/results"
-	"interleave/engine/explore/rollout"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios"
@@ -235,7 +235,7 @@ func TestSearchesAddTheRowOfASideEffect(t *testing.T) {
 
 func TestNoStatementExcusesAFailureInTheDefaultSettings(t *testing.T) {
 	g := compare(withAnswer(hdds17458.Scenario(), "leaves: a known limit; kind limit; search patched"))
-	if got := g.BugSign(rollout.UnpatchedColumn); got != patch.Fails {
+	if got := g.BugSign(checkplan.UnpatchedColumn); got != patch.Fails {
 		t.Errorf("the unpatched version has the sign %q for the ticket's bug, want %q", got, patch.Fails)
 	}
 }
@@ -243,14 +243,14 @@ func TestNoStatementExcusesAFailureInTheDefaultSettings(t *testing.T) {
 // A server judges from skimmed results, and a draft from those of its own searches. Both must come to the same grid.
 func TestSkimmedResultsGiveTheSameJudgement(t *testing.T) {
 	type judgement struct {
-		Summary fix.Sign
+		Summary assess.Sign
 		Grid    string
 		Runs    []string
 		Points  []string
 	}
 	judge := func(s *engine.Scenario) judgement {
-		found := memoize(stored)
-		g := patch.Of(s).Compare(found)
+		lookup := memoize(stored)
+		g := patch.Of(s).Compare(lookup)
 		j := judgement{Summary: g.Summary(), Grid: printGrid(g)}
 		for _, row := range g.Rows {
 			for _, cell := range row.Cells {
@@ -259,7 +259,7 @@ func TestSkimmedResultsGiveTheSameJudgement(t *testing.T) {
 				}
 			}
 		}
-		for _, p := range pointsFrom(s, found) {
+		for _, p := range pointsFrom(s, lookup) {
 			j.Points = append(j.Points, fmt.Sprint(p.Group.ID(), p.Says, p.Method, p.Doubt))
 		}
 		return j

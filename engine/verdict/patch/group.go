@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"interleave/engine"
-	"interleave/engine/answer"
+	"interleave/engine/patchspec"
 )
 
 // An Effect says what a failure, or another statement, has to do with the patch.
@@ -56,11 +56,11 @@ const (
 )
 
 // mentionOf returns what a statement says about the ticket. It may be the zero statement.
-func mentionOf(statement answer.Statement) Mention {
+func mentionOf(statement patchspec.Statement) Mention {
 	switch kind := statement.Kind(); {
-	case statement.IsNew(), kind == answer.Gap:
+	case statement.IsNew(), kind == patchspec.Gap:
 		return NotInTicket
-	case kind == answer.Limit, kind == answer.Cost:
+	case kind == patchspec.Limit, kind == patchspec.Cost:
 		return InTicket
 	}
 	return Unclassified
@@ -86,7 +86,7 @@ type Group struct {
 }
 
 // newGroup returns the group of a statement with an effect.
-func newGroup(effect Effect, statement answer.Statement) Group {
+func newGroup(effect Effect, statement patchspec.Statement) Group {
 	if effect == Regression || effect == Left {
 		return Group{effect, mentionOf(statement)}
 	}

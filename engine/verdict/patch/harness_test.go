@@ -14,7 +14,7 @@ import (
 	"interleave/engine/enginetest"
 	"interleave/engine/explore"
 	"interleave/engine/explore/results"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios"
@@ -30,7 +30,7 @@ func report(id string) *engine.Scenario { return engine.Find(reports(), id) }
 
 // withAnswer gives a report that nobody has judged yet another answer.txt, in which "; " begins an indented line.
 func withAnswer(s *engine.Scenario, text string) *engine.Scenario {
-	s.Answer = strings.ReplaceAll(text, "; ", "\n  ")
+	s.AnswerText = strings.ReplaceAll(text, "; ", "\n  ")
 	s.VerdictsAreCurrent = true
 	return enginetest.ReuseMachines([]*engine.Scenario{s})[0]
 }
@@ -52,19 +52,19 @@ func simulated(setup engine.Setup) (explore.Result, bool) {
 func nothing(engine.Setup) (r explore.Result, ok bool) { return r, false }
 
 // searching returns a function that searches each setup of a draft when it is first asked for.
-func searching(t *testing.T) fix.Found {
+func searching(t *testing.T) assess.ResultLookup {
 	return memoize(func(setup engine.Setup) (explore.Result, bool) {
 		return explore.Search(t.Context(), setup.Machine(), explore.Options{}), true
 	})
 }
 
 // memoize returns a function that keeps the results of found.
-func memoize(found fix.Found) fix.Found {
+func memoize(lookup assess.ResultLookup) assess.ResultLookup {
 	known := map[engine.Setup]explore.Result{}
 	return func(setup engine.Setup) (explore.Result, bool) {
 		r, ok := known[setup]
 		if !ok {
-			r, ok = found(setup)
+			r, ok = lookup(setup)
 		}
 		if ok {
 			known[setup] = r
@@ -75,9 +75,9 @@ func memoize(found fix.Found) fix.Found {
 
 func compare(s *engine.Scenario) patch.Grid { return patch.Of(s).Compare(stored) }
 
-func pointsFrom(s *engine.Scenario, found fix.Found) []patch.Point {
+func pointsFrom(s *engine.Scenario, lookup assess.ResultLookup) []patch.Point {
 	plan := patch.Of(s)
-	return plan.Points(plan.Judge(found), patch.Searches{Found: found, Simulated: simulated})
+	return plan.Points(plan.Judge(lookup), patch.Searches{Lookup: lookup, Simulated: simulated})
 }
 
 func pointsOf(s *engine.Scenario) []patch.Point { return pointsFrom(s, stored) }
@@ -123,7 +123,7 @@ func columnOf(t *testing.T, g patch.Grid, choices string) int {
 }
 
 func violates(run address.Address, property string) bool {
-	return fix.Violates(engine.Replay(run.Setup.Machine(), run.Schedule), property) == fix.Yes
+	return assess.Violates(engine.Replay(run.Setup.Machine(), run.Schedule), property) == assess.Yes
 }
 
 // boxesAt returns the boxes of the step page at an address.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"interleave/engine/explore/rollout"
+	"interleave/engine/explore/checkplan"
 )
 
 // A ColumnNote is a sentence of the author about a fix.
@@ -14,7 +14,7 @@ type ColumnNote struct {
 }
 
 // addNotes gives each note of the author to its cells, its rows, or else its columns.
-func (g Grid) addNotes(declared []rollout.Note) {
+func (g Grid) addNotes(declared []checkplan.Note) {
 	for _, note := range declared {
 		isAboutRow := false
 		for r := range g.Rows {

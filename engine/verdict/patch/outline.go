@@ -5,9 +5,9 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/answer"
-	"interleave/engine/explore/rollout"
-	"interleave/engine/report/fix"
+	"interleave/engine/explore/checkplan"
+	"interleave/engine/patchspec"
+	"interleave/engine/report/assess"
 )
 
 // MayHavePoint is false if an address cannot be the run of a point, unless that is a plain preset. It replays nothing,
@@ -32,7 +32,7 @@ func (o runOutline) fits(at address.Address) bool {
 	if !o.isFix {
 		return at.Setup == o.setup
 	}
-	return fix.Settings(o.setup, at.Setup) == "" && at.Setup != Without(at.Setup)
+	return assess.Settings(o.setup, at.Setup) == "" && at.Setup != Without(at.Setup)
 }
 
 // outlinePoints returns the outlines of the points whose runs may be more than a preset: recordings, fixes and
@@ -44,14 +44,14 @@ func (p *Plan) outlinePoints() (all []runOutline) {
 			all = append(all, runOutline{setup: run.Setup, events: run.Schedule})
 			continue
 		}
-		if statement.Topic != answer.Fixes && statement.Topic != answer.FollowUp {
+		if statement.Topic != patchspec.Fixes && statement.Topic != patchspec.FollowUp {
 			continue
 		}
-		if preset, hasPreset := rollout.PresetOf(s, statement); hasPreset {
+		if preset, hasPreset := checkplan.PresetOf(s, statement); hasPreset {
 			if setup, events, err := p.adjustRun(preset, statement); err == nil {
 				all = append(all, runOutline{setup: setup, events: events, isFix: true})
 			}
-		} else if setups := rollout.SetupsOf(s, statement); setups != nil { // it may get the report's run
+		} else if setups := checkplan.SetupsOf(s, statement); setups != nil { // it may get the report's run
 			_, events, _ := s.Preset(engine.ReportPresetName)
 			all = append(all, runOutline{setup: setups[0], events: events, isFix: true})
 		}

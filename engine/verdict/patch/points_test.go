@@ -10,11 +10,11 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/answer"
 	"interleave/engine/explore"
 	"interleave/engine/explore/results"
-	"interleave/engine/report/compared"
-	"interleave/engine/report/fix"
+	"interleave/engine/patchspec"
+	"interleave/engine/report/assess"
+	"interleave/engine/report/conformance"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/hdds16804"
 	"interleave/scenarios/hdds16810"
@@ -36,7 +36,7 @@ func TestPointsAreSupported(t *testing.T) {
 			if p.IsImplied {
 				t.Errorf("%s: answer.txt omits %q", s.ID, p.Says)
 			}
-			if (p.Topic == answer.Reproduced || p.Topic == answer.Fixes) && !p.HasRun() {
+			if (p.Topic == patchspec.Reproduced || p.Topic == patchspec.Fixes) && !p.HasRun() {
 				t.Errorf("%s, %s: %s leads to no run", s.ID, p.Topic, p.Says)
 			}
 			if p.IsAboutFailure() && p.Kind() == "" {
@@ -157,7 +157,7 @@ func TestRealPointsLinkTheirRecording(t *testing.T) {
 			if !p.IsReal() {
 				continue
 			}
-			rec, ok := compared.Parse(s.Compared).FindRecording(p.Real.Citation)
+			rec, ok := conformance.Parse(s.Compared).FindRecording(p.Real.Citation)
 			if !ok {
 				t.Errorf("%q cites %v, want a recording that compared.txt has", p.Says, p.Real.Citation)
 				continue
@@ -165,7 +165,7 @@ func TestRealPointsLinkTheirRecording(t *testing.T) {
 			if p.Real.Build != rec.Build {
 				t.Errorf("%q names the build %v, want the recording's %v", p.Says, p.Real.Build, rec.Build)
 			}
-			if got := p.Run.Setup.Words(); got != rec.Setup {
+			if got := p.Run.Setup.Label(); got != rec.Setup {
 				t.Errorf("%q links the setup %q, want the recording's %q", p.Says, got, rec.Setup)
 			}
 			if got := s.Codes(p.Run.Schedule); got != rec.Events {
@@ -182,7 +182,7 @@ func TestFixedLinksShowTheFix(t *testing.T) {
 				continue
 			}
 			trace, _ := analysis.Continue(engine.Replay(p.Run.Setup.Machine(), p.Run.Schedule))
-			if step := p.Run.Step + p.Run.Tail; len(trace.Broken(step)) > 0 || !trace.Steps[step].Happened() {
+			if step := p.Run.Step + p.Run.Tail; len(trace.Violations(step)) > 0 || !trace.Steps[step].Happened() {
 				t.Errorf("%q opens at %s, want a step that happens and violates nothing", p.Says, p.Run)
 			}
 			boxes := boxesAt(p.Run)
@@ -200,7 +200,7 @@ func TestNoRegressionsAgreesWithStepPages(t *testing.T) {
 	checked := 0
 	for _, s := range reports() {
 		g := compare(s)
-		if g.Tone() != fix.Good {
+		if g.Tone() != assess.Good {
 			continue
 		}
 		var runs []address.Address
@@ -210,7 +210,7 @@ func TestNoRegressionsAgreesWithStepPages(t *testing.T) {
 		}
 		for setup, r := range results.Read(s) {
 			for _, a := range r.Answers {
-				if a.Failed() && a.Found() && setup == patch.With(setup) {
+				if a.Failed() && a.HasSchedule() && setup == patch.With(setup) {
 					runs = append(runs, address.Of(s, setup, a.Schedule))
 				}
 			}
@@ -221,7 +221,7 @@ func TestNoRegressionsAgreesWithStepPages(t *testing.T) {
 				continue
 			}
 			checked++
-			added := analysis.Analyze(analysis.Replaying(), run).Contrast().Added
+			added := analysis.Analyze(analysis.ReplayOnly(), run).Contrast().Added
 			if added != nil && !slices.ContainsFunc(g.RowsWith(patch.Left), func(r patch.Row) bool { return r.HasProperty(added.Property) }) {
 				t.Errorf("%s finds no regression, but %s violates %s only with the patch", s.ID, run, added.Property)
 			}
@@ -305,7 +305,7 @@ func TestLimitsCannotBeOmitted(t *testing.T) {
 
 func TestDraftThatNobodyHasSearchedRestsOnNoSearch(t *testing.T) {
 	s := skeleton.Scenario()
-	if r := patch.Of(s).Judge(stored); r.Tone() != fix.Neutral {
+	if r := patch.Of(s).Judge(stored); r.Tone() != assess.Neutral {
 		t.Errorf("the verdict is %s, want a neutral one", r.Summary())
 	}
 	for _, p := range pointsOf(s) {
@@ -325,7 +325,7 @@ func TestPresetWithoutTitleHasWords(t *testing.T) {
 	}
 	runs := map[string]bool{}
 	for _, p := range pointsFrom(kit.Ready(declared), searching(t)) {
-		if !p.HasRun() || p.Topic == answer.Fixes {
+		if !p.HasRun() || p.Topic == patchspec.Fixes {
 			continue
 		}
 		runs[p.Run.Preset] = true
@@ -353,8 +353,8 @@ func TestSecondFixGetsAVerdict(t *testing.T) {
 		"search partial":                   "lacks the patch",
 	} {
 		s := clustertest.Purge("fixes: x; headline everything; "+evidence, declare)
-		found := searching(t)
-		p := pointX(t, pointsFrom(s, found))
+		lookup := searching(t)
+		p := pointX(t, pointsFrom(s, lookup))
 		if !strings.Contains(p.Doubt, wantDoubt) || (p.Doubt == "") != (wantDoubt == "") {
 			t.Errorf("%s has the doubt %q, want %q", evidence, p.Doubt, wantDoubt)
 		}
@@ -367,7 +367,7 @@ func TestSecondFixGetsAVerdict(t *testing.T) {
 		if p.Group.Effect != patch.OtherFix {
 			t.Errorf("%s stands under %q, want it under the other fixes", evidence, p.Group.Title(s))
 		}
-		if slices.ContainsFunc(patch.Of(s).Judge(found).Rows, func(r patch.Row) bool { return r.Name == "everything" }) {
+		if slices.ContainsFunc(patch.Of(s).Judge(lookup).Rows, func(r patch.Row) bool { return r.Name == "everything" }) {
 			t.Errorf("%s names a row of the patch", evidence)
 		}
 	}
@@ -382,7 +382,7 @@ func TestStoppedSearchStillShowsItsFailure(t *testing.T) {
 		t.Fatal("the search has not stopped")
 	}
 	found := func(engine.Setup) (explore.Result, bool) { return stopped, true }
-	if got := patch.Of(s).EvidenceOf(twice, "once", patch.Searches{Found: found, Simulated: nothing}); !got.Fails() {
+	if got := patch.Of(s).EvidenceOf(twice, "once", patch.Searches{Lookup: found, Simulated: nothing}); !got.Fails() {
 		t.Errorf("%s gives the evidence %+v, want a failure", stopped.Summary(), got)
 	}
 }

@@ -7,9 +7,9 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/answer"
-	"interleave/engine/explore/rollout"
-	"interleave/engine/report/compared"
+	"interleave/engine/explore/checkplan"
+	"interleave/engine/patchspec"
+	"interleave/engine/report/conformance"
 )
 
 // A RealRun says how a point's run was repeated on a real build of the system. The zero value means that it was not.
@@ -37,8 +37,8 @@ func (p *Plan) useRecording(r *replayedPoint) error {
 	// build never took. So accept a recording that still waits for its goal, if the point also cites a control run.
 	// The control shows that the wait was not just a passing one.
 	isStalled := r.Value("control") != "" && p.isUnmet(run, r.Property)
-	mustPass := r.Topic == answer.Fixes || r.Topic == answer.FollowUp
-	mustViolate := !mustPass && !isStalled && !rollout.IsCost(p.scenario, r.Statement)
+	mustPass := r.Topic == patchspec.Fixes || r.Topic == patchspec.FollowUp
+	mustViolate := !mustPass && !isStalled && !checkplan.IsCost(p.scenario, r.Statement)
 	differs := func(sw engine.Switch) bool { return sw.Version && run.Setup.Get(sw.Key) != r.Setup.Get(sw.Key) }
 	switch {
 	case slices.ContainsFunc(p.scenario.Switches, differs):
@@ -73,7 +73,7 @@ func (p *Plan) useListedPreset(r *replayedPoint) {
 	}
 	listed := p.compared().Of(r.Value("preset"))
 	for _, run := range listed {
-		isShown := slices.ContainsFunc(listed, func(other compared.Run) bool {
+		isShown := slices.ContainsFunc(listed, func(other conformance.Run) bool {
 			return other.Reproduced && other.Change == "" && other.Build == run.Build
 		})
 		if isShown && run.Fixed == r.isRerun {
@@ -109,12 +109,12 @@ func (p *Plan) findRecordedRun(citation string) (run address.Address, build stri
 	if len(unknown) > 0 || rec.Step > len(events) {
 		return run, "", errors.New("its recording does not fit the model's events")
 	}
-	return address.Of(p.scenario, setup, events).At(rec.Step), rec.Build, nil
+	return address.Of(p.scenario, setup, events).AtStep(rec.Step), rec.Build, nil
 }
 
 // isUnmet reports whether a liveness property still awaits its goal at the step of an address.
 func (p *Plan) isUnmet(run address.Address, property string) bool {
-	return slices.ContainsFunc(p.source.Replay(run.Setup, run.Schedule).Steps[run.Step].Verdicts, func(v engine.PropertyStatus) bool {
+	return slices.ContainsFunc(p.backend.Replay(run.Setup, run.Schedule).Steps[run.Step].Properties, func(v engine.PropertyStatus) bool {
 		return v.Property == property && v.Kind == engine.KindEventually && v.Reason != ""
 	})
 }

@@ -11,7 +11,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/enginetest"
 	"interleave/engine/explore"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios"
 	"interleave/scenarios/hdds13086"
@@ -21,7 +21,7 @@ import (
 var unverified = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
 
 // withVerdicts returns the stored results, with other verdicts on some properties in some setups.
-func withVerdicts(verdicts map[string]engine.Outcome, in ...engine.Setup) fix.Found {
+func withVerdicts(verdicts map[string]engine.Outcome, in ...engine.Setup) assess.ResultLookup {
 	return memoize(func(setup engine.Setup) (explore.Result, bool) {
 		r, ok := stored(setup)
 		for i, a := range r.Answers {
@@ -37,20 +37,20 @@ func withVerdicts(verdicts map[string]engine.Outcome, in ...engine.Setup) fix.Fo
 // The golden file of TestGridsOfTheReports has each row.
 func TestTonesAndRegressionsOfTheReports(t *testing.T) {
 	type judgement struct {
-		Tone        fix.Tone
+		Tone        assess.Tone
 		Regressions []patch.Sign
 		Left        int
 	}
 	want := map[string]judgement{
-		"hdds-17458":    {Tone: fix.Warning, Regressions: []patch.Sign{patch.Worsens}},
-		"hdds-17579":    {Tone: fix.Good, Left: 7},
-		"hdds-16832":    {Tone: fix.Good},
-		"hdds-16804":    {Tone: fix.Good, Left: 1},
-		"hdds-16810":    {Tone: fix.Warning, Regressions: []patch.Sign{patch.Adds, patch.Worsens}, Left: 2},
-		"hdds-13086":    {Tone: fix.Warning, Regressions: []patch.Sign{patch.Worsens}},
-		"hdds-16092":    {Tone: fix.Good},
-		"etcd-13766":    {Tone: fix.Good},
-		"kafka-kip-101": {Tone: fix.Good, Left: 2},
+		"hdds-17458":    {Tone: assess.Warning, Regressions: []patch.Sign{patch.Worsens}},
+		"hdds-17579":    {Tone: assess.Good, Left: 7},
+		"hdds-16832":    {Tone: assess.Good},
+		"hdds-16804":    {Tone: assess.Good, Left: 1},
+		"hdds-16810":    {Tone: assess.Warning, Regressions: []patch.Sign{patch.Adds, patch.Worsens}, Left: 2},
+		"hdds-13086":    {Tone: assess.Warning, Regressions: []patch.Sign{patch.Worsens}},
+		"hdds-16092":    {Tone: assess.Good},
+		"etcd-13766":    {Tone: assess.Good},
+		"kafka-kip-101": {Tone: assess.Good, Left: 2},
 	}
 	got := map[string]judgement{}
 	for _, s := range reports() {
@@ -86,7 +86,7 @@ func TestEachPatchIsJudgedByItsPropertyWithinItsScope(t *testing.T) {
 		if search.Answer.Name != want.property {
 			t.Errorf("%s is judged by %q, want %q", id, search.Answer.Name, want.property)
 		}
-		if got := fix.Scope(search.Setup); !strings.Contains(got, want.scope) {
+		if got := assess.Scope(search.Setup); !strings.Contains(got, want.scope) {
 			t.Errorf("%s has the scope %q, want %q in it", id, got, want.scope)
 		}
 	}
@@ -99,8 +99,8 @@ func TestNothingIsGoodBeforeASearch(t *testing.T) {
 		if r.Standing != patch.BugUndecided {
 			t.Errorf("%s has the standing %v without results, want %v", s.ID, r.Standing, patch.BugUndecided)
 		}
-		for _, sign := range []fix.Sign{r.Summary(), r.CardLine()} {
-			if sign.Tone == fix.Good || sign.Tone == fix.Bad {
+		for _, sign := range []assess.Sign{r.Summary(), r.CardLine()} {
+			if sign.Tone == assess.Good || sign.Tone == assess.Bad {
 				t.Errorf("%s has %+v without results, want neither green nor red", s.ID, sign)
 			}
 		}
@@ -134,7 +134,7 @@ func TestPatchThatFails(t *testing.T) {
 	s := engine.Find(unverified(), "hdds-17458")
 	patched, _ := s.Patched()
 	guarded, _ := s.Named(s.Safeguards[0].Setup)
-	const holds, violated, unknown = engine.Holds, engine.Broken, engine.Unknown
+	const holds, violated, unknown = engine.Holds, engine.Violated, engine.Unknown
 	for _, test := range []struct {
 		property, safeguard engine.Outcome
 		want                patch.Standing
@@ -146,8 +146,8 @@ func TestPatchThatFails(t *testing.T) {
 		{property: holds, safeguard: unknown, want: patch.BugUndecided},
 		{property: unknown, safeguard: holds, want: patch.BugUndecided},
 	} {
-		found := withVerdicts(map[string]engine.Outcome{"agreement": test.property, "no-termination": test.safeguard}, patched, guarded)
-		if r := patch.Of(s).Judge(found); r.Standing != test.want {
+		lookup := withVerdicts(map[string]engine.Outcome{"agreement": test.property, "no-termination": test.safeguard}, patched, guarded)
+		if r := patch.Of(s).Judge(lookup); r.Standing != test.want {
 			t.Errorf("property %v, safeguard %v: the standing is %v (%s), want %v", test.property, test.safeguard, r.Standing, r.Headline(), test.want)
 		}
 	}
@@ -188,7 +188,7 @@ func TestNoFixWithoutABug(t *testing.T) {
 	r := patch.Of(engine.Find(unverified(), "hdds-16092")).Judge(func(setup engine.Setup) (explore.Result, bool) {
 		return stored(patch.With(setup))
 	})
-	if r.Standing != patch.NotReproduced || r.Tone() != fix.Neutral {
+	if r.Standing != patch.NotReproduced || r.Tone() != assess.Neutral {
 		t.Errorf("no search has found the bug, but the verdict is %s", r.Summary())
 	}
 }
@@ -205,9 +205,9 @@ func TestPatchThatStopsTheSystem(t *testing.T) {
 		want     patch.Sign
 	}{
 		{property: "delete-succeeds", verdict: engine.NotReached, failsIn: []engine.Setup{patched}, want: patch.Adds},
-		{property: "progress", verdict: engine.Broken, failsIn: []engine.Setup{patched}, want: patch.Adds},
+		{property: "progress", verdict: engine.Violated, failsIn: []engine.Setup{patched}, want: patch.Adds},
 		{property: "delete-succeeds", verdict: engine.NotReached, failsIn: []engine.Setup{unpatched, patched}, want: patch.Fails},
-		{property: "log-function", verdict: engine.Broken, failsIn: []engine.Setup{patched}, want: patch.Fails}, // as unpatched
+		{property: "log-function", verdict: engine.Violated, failsIn: []engine.Setup{patched}, want: patch.Fails}, // as unpatched
 	} {
 		r := patch.Of(s).Judge(withVerdicts(map[string]engine.Outcome{c.property: c.verdict}, c.failsIn...))
 		i := slices.IndexFunc(r.Rows, func(row patch.Row) bool { return row.HasProperty(c.property) })
@@ -218,7 +218,7 @@ func TestPatchThatStopsTheSystem(t *testing.T) {
 		if got := r.Rows[i].Patched().Sign; got != c.want {
 			t.Errorf("%s fails in %d setups, and has the sign %q, want %q", c.property, len(c.failsIn), got, c.want)
 		}
-		for _, sign := range []fix.Sign{r.Headline(), r.CardLine()} {
+		for _, sign := range []assess.Sign{r.Headline(), r.CardLine()} {
 			if isNamed := strings.Contains(sign.Says, r.Rows[i].Name); isNamed != (c.want == patch.Adds) {
 				t.Errorf("%s fails in %d setups: %q names it: %v", c.property, len(c.failsIn), sign, isNamed)
 			}
@@ -232,14 +232,14 @@ func TestRefutedPatchIsNotFixed(t *testing.T) {
 		unpatched := s.Default().Machine()
 		s.Build = func(engine.Setup) engine.Machine { return unpatched }
 		if !hasAnswerFile {
-			s.Answer = ""
+			s.AnswerText = ""
 		}
 		patched, _ := s.Patched()
-		found := searching(t)
-		if r := patch.Of(s).Judge(found); r.Standing != patch.BugRemains || r.Tone() != fix.Bad {
+		lookup := searching(t)
+		if r := patch.Of(s).Judge(lookup); r.Standing != patch.BugRemains || r.Tone() != assess.Bad {
 			t.Errorf("with answer.txt: %v; the verdict is %s, want that the bug remains", hasAnswerFile, r.Headline())
 		}
-		points := pointsFrom(s, found)
+		points := pointsFrom(s, lookup)
 		isRefutation := func(p patch.Point) bool {
 			return p.Group.Effect == patch.NotFixed && p.Method == patch.BySearch && p.Run.Setup == patched
 		}

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/answer"
-	"interleave/engine/explore/rollout"
+	"interleave/engine/explore/checkplan"
 	"interleave/engine/internal/carry"
-	"interleave/engine/report/compared"
+	"interleave/engine/patchspec"
+	"interleave/engine/report/conformance"
 )
 
 // This file tells which points belong to a row, and which of its cells a real build has shown.
@@ -20,11 +20,11 @@ func (r Result) RowOf(p Point) int {
 	if i := slices.IndexFunc(r.Rows, func(row Row) bool { return row.isNamedBy(p) }); i >= 0 {
 		return i
 	}
-	if p.Topic != answer.Reproduced && p.Topic != answer.Fixes {
+	if p.Topic != patchspec.Reproduced && p.Topic != patchspec.Fixes {
 		return slices.IndexFunc(r.Rows, func(row Row) bool { return slices.ContainsFunc(row.Statements, p.Equal) })
 	}
 	// Several forms of the bug may have a point's preset. Then its property decides.
-	property := rollout.PropertiesOf(r.Scenario, p.Statement)[0]
+	property := checkplan.PropertiesOf(r.Scenario, p.Statement)[0]
 	hasForm := func(row Row) bool { return row.IsTicketBug && row.hasFormOf(r.Scenario, p, property) }
 	if i := slices.IndexFunc(r.Rows, func(row Row) bool { return hasForm(row) && row.HasProperty(property) }); i >= 0 {
 		return i
@@ -51,8 +51,8 @@ func (r Row) hasFormOf(s *engine.Scenario, p Point, property string) bool {
 	if preset != "" {
 		return slices.Contains(r.Presets(), preset)
 	}
-	return slices.ContainsFunc(rollout.SetupsOf(s, p.Statement), func(setup engine.Setup) bool {
-		return slices.Contains(r.Searches, rollout.Search{Base: Without(setup), Property: property})
+	return slices.ContainsFunc(checkplan.SetupsOf(s, p.Statement), func(setup engine.Setup) bool {
+		return slices.Contains(r.Searches, checkplan.Search{Base: Without(setup), Property: property})
 	})
 }
 
@@ -75,7 +75,7 @@ func (p *Plan) ShowsCell(point Point, row Row, column int) bool {
 		isStalled := point.Real.isStalled && row.HasProperty(point.Property)
 		return isStalled || fails(setup)
 	}
-	if sign != Passes || point.Topic != answer.Fixes || fails(setup) {
+	if sign != Passes || point.Topic != patchspec.Fixes || fails(setup) {
 		return false
 	}
 	return fails(Without(setup)) || p.repeatsFixedPreset(point, row)
@@ -86,7 +86,7 @@ func (p *Plan) ShowsCell(point Point, row Row, column int) bool {
 // the build refused: the patch of HDDS-17579 refuses an early write, and only the retry remains.
 func (p *Plan) repeatsFixedPreset(point Point, row Row) bool {
 	unpatched := Without(point.Run.Setup)
-	isFixed := func(run compared.Run) bool { return run.Fixed && run.Build == point.Real.Build }
+	isFixed := func(run conformance.Run) bool { return run.Fixed && run.Build == point.Real.Build }
 	return slices.ContainsFunc(row.Presets(), func(preset string) bool {
 		_, events, err := p.scenario.Preset(preset)
 		if err != nil || carry.Steps(events, point.Run.Schedule) == nil {
@@ -106,7 +106,7 @@ type replayedCheck struct {
 // the other needs. It keeps its answers, since every Check page asks about the same few runs.
 func (p *Plan) hasFailure(row Row, events engine.Schedule, from, to engine.Setup) bool {
 	codes := p.scenario.Codes(events)
-	return slices.ContainsFunc(row.Searches, func(search rollout.Search) bool {
+	return slices.ContainsFunc(row.Searches, func(search checkplan.Search) bool {
 		key := replayedCheck{codes, search.Property, from, to}
 		violates, isKnown := p.violations.Load(key)
 		if !isKnown {
@@ -121,5 +121,5 @@ func (p *Plan) carry(events engine.Schedule, from, to engine.Setup) engine.Sched
 	if from == to {
 		return events
 	}
-	return carry.Events(events, []engine.Machine{p.source.Replay(from, nil).Machine}, p.source.Replay(to, nil).Machine)
+	return carry.Events(events, []engine.Machine{p.backend.Replay(from, nil).Machine}, p.backend.Replay(to, nil).Machine)
 }

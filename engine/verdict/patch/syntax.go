@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/answer"
 	"interleave/engine/claim"
+	"interleave/engine/patchspec"
 )
 
 // pointKeys are the words with which an indented line of a point can begin.
@@ -19,8 +19,8 @@ var pointKeys = []string{
 }
 
 // checkSyntax returns the first mistake in the text of a point, or nil.
-func checkSyntax(s *engine.Scenario, point answer.Statement) error {
-	isPoint := point.IsAboutFailure() || point.Topic == answer.Reproduced || point.Topic == answer.Fixes
+func checkSyntax(s *engine.Scenario, point patchspec.Statement) error {
+	isPoint := point.IsAboutFailure() || point.Topic == patchspec.Reproduced || point.Topic == patchspec.Fixes
 	if !isPoint || point.Says == "" && !point.IsImplied {
 		return errors.New("a point begins with reproduced:, fixes:, leaves:, worsens: or finds: and then its words")
 	}
@@ -40,7 +40,7 @@ func checkSyntax(s *engine.Scenario, point answer.Statement) error {
 			return fmt.Errorf("step takes a number, and not %q", step)
 		}
 	}
-	if point.Has("old") && (point.Topic != answer.Leaves || point.Kind() != answer.Gap || point.IsNew()) {
+	if point.Has("old") && (point.Topic != patchspec.Leaves || point.Kind() != patchspec.Gap || point.IsNew()) {
 		return errors.New("only a gap under leaves: that is not new can be old")
 	}
 	for _, codes := range point.Values("run") {
@@ -56,15 +56,15 @@ func checkSyntax(s *engine.Scenario, point answer.Statement) error {
 	return errors.Join(checkKind(point), checkOutside(point), checkNeeds(s, point))
 }
 
-func checkKind(point answer.Statement) error {
+func checkKind(point patchspec.Statement) error {
 	switch kind := point.Kind(); {
 	case point.Value("kind") == "":
 		return nil
 	case kind == "":
 		return fmt.Errorf("the kind %q is none of gap, limit, cost, other and note", point.Value("kind"))
-	case kind != answer.Note && !point.IsAboutFailure():
+	case kind != patchspec.Note && !point.IsAboutFailure():
 		return fmt.Errorf("a point of %s: can only be of the kind note", point.Topic)
-	case point.IsNew() && (kind == answer.Limit || kind == answer.Cost):
+	case point.IsNew() && (kind == patchspec.Limit || kind == patchspec.Cost):
 		return errors.New("it cannot be both new and stated in the ticket")
 	}
 	return nil
@@ -72,7 +72,7 @@ func checkKind(point answer.Statement) error {
 
 // checkOutside checks a point about a case beyond the model's bounds. Nothing verifies its evidence, so it must not
 // pass for a fix, or for something that a run has shown.
-func checkOutside(point answer.Statement) error {
+func checkOutside(point patchspec.Statement) error {
 	outside := point.Value("outside")
 	evidence := point.Value("evidence")
 	switch {
@@ -80,7 +80,7 @@ func checkOutside(point answer.Statement) error {
 		return nil
 	case outside == "" || evidence == "":
 		return errors.New("a point beyond the model's bounds needs both outside and evidence")
-	case point.Topic != answer.Finds:
+	case point.Topic != patchspec.Finds:
 		return errors.New("only a point of finds: can lie outside the model's bounds")
 	case point.Value("preset")+point.Value("search")+point.Value("recorded") != "":
 		return errors.New("a point outside the model's bounds has no preset, search or recording")
@@ -89,7 +89,7 @@ func checkOutside(point answer.Statement) error {
 }
 
 // checkNeeds returns an error unless the line "needs" names a choice of a setting, and what the patch misses.
-func checkNeeds(s *engine.Scenario, point answer.Statement) error {
+func checkNeeds(s *engine.Scenario, point patchspec.Statement) error {
 	needs := point.Value("needs")
 	if needs == "" {
 		return nil

@@ -46,7 +46,7 @@ func formatProof(setup engine.Setup, r explore.Result) (string, error) {
 	if !r.Complete {
 		return "", fmt.Errorf("the search is incomplete: %s", r.Summary())
 	}
-	text := fmt.Sprintf("\nsetup %s\n%d states, %d transitions, depth %d\n", setup.Words(), r.States, r.Transitions, r.Depth)
+	text := fmt.Sprintf("\nsetup %s\n%d states, %d transitions, depth %d\n", setup.Label(), r.States, r.Transitions, r.Depth)
 	for _, a := range r.Answers {
 		if a.Kind == engine.KindReachable {
 			continue

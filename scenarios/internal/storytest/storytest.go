@@ -32,18 +32,18 @@ func tellPreset(t *testing.T, s *engine.Scenario, preset string) (story string) 
 	replay := func(u engine.Setup, events engine.Schedule) engine.Trace { return engine.Replay(u.Machine(), events) }
 	extended := analysis.Extend(replay, setup, schedule)
 	trace := extended.Trace
-	at := engine.Moment{Trace: trace, Step: trace.Len(), Harm: -1, Acts: extended.Marks.Acts}
+	at := engine.Moment{Trace: trace, Step: trace.Len(), Harm: -1, Acts: extended.Landmarks.Acts}
 	for n, step := range trace.Steps {
 		story += trace.KeyEvent(n).Caption + "\n"
 		for _, v := range trace.Breaks(n) {
-			if n <= extended.Own {
+			if n <= extended.StepsBeforeTail {
 				words := s.Ending(setup).Synopsis(engine.Moment{Trace: trace, Step: n, Harm: n, Rule: v.Property, Acts: -1})
 				story += words.Why + words.Impact + "\n"
 			}
 		}
-		for _, v := range step.Verdicts {
+		for _, v := range step.Properties {
 			isStuckAtEnd := n == trace.Len() && v.Never != ""
-			if at.Harm < 0 && (v.Defect() || isStuckAtEnd) {
+			if at.Harm < 0 && (v.IsRequiredViolation() || isStuckAtEnd) {
 				at.Step = n
 				at.Harm = n
 				at.Rule = v.Property

@@ -294,7 +294,7 @@ func TestMistakesAreNamed(t *testing.T) {
 			s.Show = func(_ talkTurn, c *cluster.Card) { c.Blame("first", "a") }
 		},
 	} {
-		f := engine.Contain(func() {
+		f := engine.CatchPanic(func() {
 			m := kit.Ready(talk(change)).Default().Machine()
 			engine.Replay(m, nil).Scene(0)
 			if f := explore.Search(t.Context(), m, explore.Options{}).Panic; f != nil {

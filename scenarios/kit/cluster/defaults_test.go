@@ -71,7 +71,7 @@ func TestDerivedWords(t *testing.T) {
 	inbox := drawing.Nodes[2].Places[2].Items[0]
 	cell := func(key string) string {
 		c, _ := run.View(1).Cell(key)
-		return c.Said()
+		return c.DisplayText()
 	}
 	next, _ := run.Next(0)
 	const raw = "{0 {[{3 4} {0 0}] 1} false}"
@@ -79,7 +79,7 @@ func TestDerivedWords(t *testing.T) {
 		{run.Words(1).Sentence, "n1: catch up n2, and appends"},
 		{next[1].Event.Label, "n2: catch up n1"},
 		{run.Words(2).Sentence, "n2 receives “sync” from n1"},
-		{run.Passages(1)[0].Label, "sync"},
+		{run.MessageEvents(1)[0].Label, "sync"},
 		{n1.Places[0].Items[0].Text, "epoch 3, key 4"},
 		{n1.Places[1].Items[0].Text, "epoch 3, key 4"},
 		{inbox.Sub, "log [{epoch 3, key 4}], isLast no"},

@@ -146,7 +146,7 @@ func (b *builder[N, M, G]) findReceivers(start State[N, M, G]) (receives [MaxNod
 	const maxStates = 2000
 	seen := map[State[N, M, G]]bool{start: true}
 	queue := []State[N, M, G]{start}
-	panicked := engine.Contain(func() {
+	panicked := engine.CatchPanic(func() {
 		for ; len(queue) > 0 && len(seen) <= maxStates && slices.Contains(receives[:b.Size], false); queue = queue[1:] {
 			for _, e := range queue[0].inFlight.Items() {
 				receives[e.link.to()] = true

@@ -51,7 +51,7 @@ func (b *builder[N, M, G]) showInbox(s *State[N, M, G], to int8, card *Card) {
 		}
 		sender := b.Nodes[e.link.from()].Name
 		text := fmt.Sprint(sender, ": ", e.message)
-		item := scene.Item{From: sender, Look: scene.Held}
+		item := scene.Item{From: sender, Look: scene.Blocked}
 		if card.isDrawn {
 			item.Text, item.Sub = splitDetail(pageText(e.message))
 		}

@@ -54,7 +54,7 @@ func (b *builder[N, M, G]) findCrashEffects(start State[N, M, G]) crashEffects {
 	tried := map[N]bool{}
 	pick := uint32(0)
 	for range runs {
-		_ = engine.Contain(func() { // a panic is ignored here, because a search reports it
+		_ = engine.CatchPanic(func() { // a panic is ignored here, because a search reports it
 			next := []State[N, M, G]{start}
 			for n := 0; n <= maxEvents && len(next) > 0; n++ {
 				pick = pick*1664525 + 1013904223 // a linear congruential generator

@@ -313,9 +313,9 @@ func (b *builder[N, M, G]) appendEffectClauses(words engine.Words, s State[N, M,
 	t := b.newTurn(&s, at, nil)
 	env.sentence = &sentence{text: words.Sentence, subject: at[0], names: b.Names}
 	t.env = &env
-	if f := engine.Contain(func() { do(t) }); f == nil {
+	if f := engine.CatchPanic(func() { do(t) }); f == nil {
 		words.Sentence = env.sentence.text
-	} else if engine.Contain(func() { do(b.newTurn(&silent, at, nil)) }) == nil {
+	} else if engine.CatchPanic(func() { do(b.newTurn(&silent, at, nil)) }) == nil {
 		// The effect panics only when it builds its clauses, so report that now. If it panics without them
 		// too, the panic is reported when the event really happens.
 		panic(f)

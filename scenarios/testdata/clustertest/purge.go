@@ -43,9 +43,9 @@ func Purge(answer string, edits ...func(*engine.Scenario)) *engine.Scenario {
 			{Name: "patched-twice", Set: "om*=patched elections=2"},
 			{Name: "idempotent", Set: "om*=idempotent elections=2"},
 		},
-		Presets: []engine.Preset{{Name: "report", Title: "the key is purged twice", Headline: "once", Events: "s1.p1.e2.s2.p2.a2.a2.a2"}},
-		Answer:  strings.ReplaceAll(answer, "; ", "\n  "),
-		Build:   buildPurge,
+		Presets:    []engine.Preset{{Name: "report", Title: "the key is purged twice", Headline: "once", Events: "s1.p1.e2.s2.p2.a2.a2.a2"}},
+		AnswerText: strings.ReplaceAll(answer, "; ", "\n  "),
+		Build:      buildPurge,
 	}
 	for _, edit := range edits {
 		edit(&s)

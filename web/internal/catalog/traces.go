@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"interleave/engine"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // traceID matches the ID of a further trace of an upload.
@@ -18,8 +18,8 @@ func linkedTrace(first *engine.Scenario, link string) *engine.Scenario {
 	if m == nil {
 		return first
 	}
-	if n, _ := strconv.Atoi(m[1]); n > 1 && n <= len(recording.Of(first).Traces) {
-		if s, err := recording.Of(first).Traces[n-1].Open(); err == nil {
+	if n, _ := strconv.Atoi(m[1]); n > 1 && n <= len(traceinfo.Of(first).Traces) {
+		if s, err := traceinfo.Of(first).Traces[n-1].Open(); err == nil {
 			return s
 		}
 	}

@@ -16,7 +16,7 @@ func AllowsAnotherElection(setup engine.Setup, run engine.Trace, election engine
 			continue
 		}
 		addsEvent := func(m engine.Machine) bool { return m.Events()[event].Absent == "" }
-		f := Injection{Choice: engine.Choice{Event: e, Reason: e.Absent}}
+		f := Injection{CandidateEvent: engine.CandidateEvent{Event: e, Reason: e.Absent}}
 		for _, sw := range setup.Scenario().Settings {
 			if !IsNumeric(sw) || !slices.ContainsFunc(higherMachines(setup, sw, machines), addsEvent) {
 				continue

@@ -127,7 +127,7 @@ func Carry(
 	newEvents := replay(to, nil).Machine.Events()
 	addsNoWork := func(old, new engine.EventInfo) bool { return !isAddedWork(old, new) }
 	if slices.EqualFunc(oldEvents, newEvents, addsNoWork) {
-		return a.Under(to)
+		return a.WithSetup(to)
 	}
 
 	// carry returns a schedule with the inserted events, and the number that each of its old steps has there.
@@ -152,5 +152,5 @@ func Carry(
 	a.Branches = branches
 	a.Step = steps[a.Step]
 	a.AskFrom = steps[min(a.AskFrom, len(steps)-1)]
-	return a.Under(to)
+	return a.WithSetup(to)
 }

@@ -10,18 +10,18 @@ import (
 
 	"interleave/store"
 	"interleave/web/internal/catalog"
-	"interleave/web/internal/failures"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/paniclog"
 	"interleave/web/internal/searches"
+	"interleave/web/internal/urls"
 	"interleave/web/internal/warmup"
 )
 
 // Env is the configuration and the state that the handlers of one server share.
 type Env struct {
-	*places.Places
+	*urls.URLs
 	Catalog  *catalog.Catalog
-	Failures *failures.Log
+	Failures *paniclog.Log
 	Log      *slog.Logger
 	Router   http.Handler // all routes, below the base path
 

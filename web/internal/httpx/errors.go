@@ -89,7 +89,7 @@ func (e *Env) Fail(w http.ResponseWriter, r *http.Request, err error) {
 	}
 	w.Header().Add("Vary", "Accept")
 	p := e.toHTTPError(err)
-	f, _ := errors.AsType[*address.Fault](err)
+	f, _ := errors.AsType[*address.ParseError](err)
 	missing := f != nil && f.Kind == address.Missing
 	if missing && catalog.NamesUpload(r.URL.Path) && !wantsJSON(r) {
 		e.renderMissingUpload(w, r)
@@ -118,9 +118,9 @@ func (e *Env) toHTTPError(err error) *Error {
 	if errors.Is(err, searches.ErrBusy) || errors.Is(err, context.Canceled) {
 		return errBusy
 	}
-	f, ok := errors.AsType[*address.Fault](err)
+	f, ok := errors.AsType[*address.ParseError](err)
 	if !ok {
-		f = &address.Fault{Kind: address.Malformed, Sentence: err.Error()}
+		f = &address.ParseError{Kind: address.Malformed, Sentence: err.Error()}
 	}
 	p := addressErrors[f.Kind]
 	p.sentence = f.Sentence

@@ -31,8 +31,8 @@ func (e *Env) ParseReturn(r *http.Request, query string) page.Return {
 		return page.Return{}
 	}
 	back := page.Return{Href: e.Href(a), Query: a.Query()}
-	if a.Left.Lecture != "" {
-		back.Chapter = e.Path(a.Left.String())
+	if a.FromChapter.Lecture != "" {
+		back.Chapter = e.Path(a.FromChapter.String())
 	}
 	return back
 }

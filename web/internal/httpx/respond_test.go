@@ -11,7 +11,7 @@ import (
 
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // TestRenderStopsWithItsRequest lets the visitor leave in the middle of a page.
@@ -26,7 +26,7 @@ func TestRenderStopsWithItsRequest(t *testing.T) {
 			return nil
 		})
 		w := httptest.NewRecorder()
-		env := &httpx.Env{Places: new(places.Places)}
+		env := &httpx.Env{URLs: new(urls.URLs)}
 		request := httptest.NewRequestWithContext(ctx, http.MethodGet, path, nil)
 		env.Render(w, request, http.StatusOK, templ.Join(leaves, page.PrintOnly("the rest")))
 		if w.Code != want || (w.Body.Len() > 0) != (want == http.StatusOK) {

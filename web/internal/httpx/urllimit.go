@@ -21,7 +21,7 @@ func (e *Env) LimitURL(next http.Handler) http.Handler {
 			return
 		}
 		sentence := fmt.Sprintf("This link has %d characters. The limit is %d. Start a shorter run.", len(r.URL.RequestURI()), address.MaxLength)
-		e.Fail(w, r, &address.Fault{Kind: address.TooLong, Sentence: sentence})
+		e.Fail(w, r, &address.ParseError{Kind: address.TooLong, Sentence: sentence})
 	})
 }
 

@@ -12,7 +12,7 @@ import (
 	"interleave/engine"
 	"interleave/web/internal/catalog"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // FullURL returns the absolute URL of a path, with the host that the visitor uses.
@@ -70,7 +70,7 @@ func (e *Env) BaseForOthers(r *http.Request, sc *engine.Scenario) string {
 
 // LinkReach returns what decides who can open this server's links to a scenario.
 func (e *Env) LinkReach(r *http.Request, sc *engine.Scenario) page.Reach {
-	reach := places.Reach(e.Places, sc)
+	reach := urls.Reach(e.URLs, sc)
 	reach.Alone = e.ShareFlag(r)
 	return reach
 }

@@ -4,12 +4,12 @@ import (
 	"net/http"
 	"testing"
 
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // The advice names only a flag, so that the server keeps its others. Its port is the one that the server listens on.
 func TestShareFlag(t *testing.T) {
-	e := &Env{Places: &places.Places{}, Reach: "127.0.0.1:8080"}
+	e := &Env{URLs: &urls.URLs{}, Reach: "127.0.0.1:8080"}
 	for host, want := range map[string]string{
 		"127.0.0.1:8080":  "--addr 0.0.0.0:8080",
 		"localhost":       "--addr 0.0.0.0:8080",

@@ -33,12 +33,12 @@ type Frame struct {
 // Link is a control that leads to another state. Usually it is an HTML link. In a run whose address is too long to
 // repeat in every link, it is a button of the page's form.
 type Link struct {
-	Href string
-	Go   string // value of the form's button; empty: Href is used
+	Href    string
+	Command string // value of the form's button; empty: Href is used
 }
 
 // IsSet reports whether the control leads anywhere.
-func (l Link) IsSet() bool { return l.Href != "" || l.Go != "" }
+func (l Link) IsSet() bool { return l.Href != "" || l.Command != "" }
 
 // Problem is a page that says what is wrong and how to go on.
 type Problem struct {

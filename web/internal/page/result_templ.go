@@ -9,12 +9,12 @@ package page
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-import "interleave/engine/report/fix"
+import "interleave/engine/report/assess"
 
 // A Result is a line in a cell of a table with the class "outcomes": how a run ends, or what a search has found.
 type Result struct {
 	Mark    string
-	Tone    fix.Tone
+	Tone    assess.Tone
 	Says    string
 	Href    string // empty: the line is no link
 	Action  string // says what the link does

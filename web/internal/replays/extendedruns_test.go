@@ -36,9 +36,9 @@ func TestExtendedRunIsSearchedOnce(t *testing.T) {
 	}
 	askers.Wait()
 	searched := replays.Extended(cache, setup, schedule)
-	if searched.IsPending || searched.Marks.Decided != 5 || cheap.Marks.Decided != -1 {
+	if searched.IsPending || searched.Landmarks.Inevitable != 5 || cheap.Landmarks.Inevitable != -1 {
 		t.Errorf("inevitable at %d after the search (pending: %v), and at %d in the cheap extended run; want 5, not pending, and -1",
-			searched.Marks.Decided, searched.IsPending, cheap.Marks.Decided)
+			searched.Landmarks.Inevitable, searched.IsPending, cheap.Landmarks.Inevitable)
 	}
 	for i, f := range results {
 		if f != searched {
@@ -67,21 +67,21 @@ func TestSteppingIntoTheTailKeepsTheSearch(t *testing.T) {
 	setup, schedule, _ := reports()[0].Preset("limit-paused")
 	cache := replays.New()
 	first, _ := replays.SearchExtendedRun(cache, t.Context(), searches.Wait, setup, schedule)
-	for own := first.Own + 1; own <= first.Trace.Len(); own++ {
+	for own := first.StepsBeforeTail + 1; own <= first.Trace.Len(); own++ {
 		got := replays.Extended(cache, setup, first.Schedule[:own])
 		want := analysis.Searching(t.Context()).Decide(analysis.Extend(nil, setup, first.Schedule[:own]))
-		if got.Marks != want.Marks {
-			t.Errorf("with %d steps, pages get %+v, want %+v", own, got.Marks, want.Marks)
+		if got.Landmarks != want.Landmarks {
+			t.Errorf("with %d steps, pages get %+v, want %+v", own, got.Landmarks, want.Landmarks)
 		}
-		got = analysis.Analyze(cache.Known(), address.Of(setup.Scenario(), setup, first.Schedule[:own])).Extended
+		got = analysis.Analyze(cache.CachedOnly(), address.Of(setup.Scenario(), setup, first.Schedule[:own])).Extended
 		if got.IsPending {
 			t.Errorf("with %d steps, the extended run is pending, want the result of the first search", own)
 		}
-		if got.Own != own {
-			t.Errorf("with %d steps, Own is %d, want %d", own, got.Own, own)
+		if got.StepsBeforeTail != own {
+			t.Errorf("with %d steps, Own is %d, want %d", own, got.StepsBeforeTail, own)
 		}
-		if got.Marks != want.Marks {
-			t.Errorf("with %d steps, the marks are %+v, want %+v", own, got.Marks, want.Marks)
+		if got.Landmarks != want.Landmarks {
+			t.Errorf("with %d steps, the marks are %+v, want %+v", own, got.Landmarks, want.Landmarks)
 		}
 		if ending := got.Ending(nil); ending != want.Ending(nil) {
 			t.Errorf("with %d steps, the ending is %+v, want %+v", own, ending, want.Ending(nil))

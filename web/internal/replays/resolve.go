@@ -11,7 +11,7 @@ import (
 
 // Resolve is like [resolve.Address], with cached runs and strips.
 func (c *Cache) Resolve(a address.Address) resolve.Run {
-	return resolve.CachedAddress(c.Known(), c.strips, a)
+	return resolve.CachedAddress(c.CachedOnly(), c.strips, a)
 }
 
 func (c *Cache) strips(a address.Address, run *analysis.ExtendedRun, compute func() []reorder.Strip) []reorder.Strip {

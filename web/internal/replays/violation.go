@@ -20,14 +20,14 @@ type invariant struct {
 }
 
 // Violation returns a shortest run of a setup that violates an invariant. Unlike an outlook, it looks past the failures
-// of other properties. It returns nil if a short search finds no such run, if the source does not search now, and for a
+// of other properties. It returns nil if a short search finds no such run, if the backend does not search now, and for a
 // liveness property.
-func (s *Source) Violation(setup engine.Setup, property string) (events engine.Schedule) {
+func (s *Backend) Violation(setup engine.Setup, property string) (events engine.Schedule) {
 	start := s.Replay(setup, nil)
 	isInvariant := func(v engine.PropertyStatus) bool {
-		return v.Property == property && v.Kind == engine.KindAlways && v.Outcome != engine.Broken
+		return v.Property == property && v.Kind == engine.KindAlways && v.Result != engine.Violated
 	}
-	name := slices.IndexFunc(start.Steps[0].Verdicts, isInvariant)
+	name := slices.IndexFunc(start.Steps[0].Properties, isInvariant)
 	if name < 0 || !s.maySearch() {
 		return nil
 	}
@@ -35,7 +35,7 @@ func (s *Source) Violation(setup engine.Setup, property string) (events engine.S
 		var found explore.FailureResult
 		var err error
 		query := explore.FailureQuery{From: start.Steps[0].State, Properties: []int{name}, MaxStates: maxViolationStates}
-		_ = engine.Contain(func() { found, err = explore.FindFailure(ctx, start.Machine, query) }) // the outlook reports a panic
+		_ = engine.CatchPanic(func() { found, err = explore.FindFailure(ctx, start.Machine, query) }) // the outlook reports a panic
 		return found.Counterexample, err
 	}
 	events, s.err = s.cache.violations.Get(s.ctx, s.mode, invariant{setup, property}, search)

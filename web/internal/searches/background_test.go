@@ -29,7 +29,7 @@ func TestBackground(t *testing.T) {
 		p.mu.Lock()
 		for i, k := range []Key{one, two, asked} {
 			if p.queue[i].key != k {
-				t.Errorf("%s waits as number %d, want %s", p.queue[i].key.Setup.Words(), i, k.Setup.Words())
+				t.Errorf("%s waits as number %d, want %s", p.queue[i].key.Setup.Label(), i, k.Setup.Label())
 			}
 		}
 		p.mu.Unlock()
@@ -37,7 +37,7 @@ func TestBackground(t *testing.T) {
 		for k, states := range map[Key]int{asked: 5476, one: 6364, two: 6364} {
 			if r, ok := p.Wait(t.Context(), k); !ok || !r.Complete || r.States != states {
 				t.Errorf("%s has %d states (result: %v, complete: %v), want a complete search of %d",
-					k.Setup.Words(), r.States, ok, r.Complete, states)
+					k.Setup.Label(), r.States, ok, r.Complete, states)
 			}
 		}
 		p.Start(one)

@@ -6,17 +6,17 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/report/claims"
+	"interleave/engine/report/claimcheck"
 )
 
 // ReplayClaims returns the results of a report's claims that need no search. A run that a claim lacks, or that has a
 // mistake, is the zero address.
-func ReplayClaims(s *engine.Scenario) (all []claims.Row) {
+func ReplayClaims(s *engine.Scenario) (all []claimcheck.Row) {
 	for _, c := range s.Claims {
-		if claims.Of(c) == claims.BySearch {
+		if claimcheck.Of(c) == claimcheck.BySearch {
 			continue
 		}
-		row, _ := claims.Execute(context.Background(), s, c, nil) // the Report shows the error
+		row, _ := claimcheck.Execute(context.Background(), s, c, nil) // the Report shows the error
 		all = append(all, row)
 	}
 	return all
@@ -31,12 +31,12 @@ func beforeSkippedSteps(run address.Address) address.Address {
 	if run.Scenario == nil || run.Step == 0 {
 		return run
 	}
-	f := analysis.Analyze(analysis.Replaying(), run).Extended
+	f := analysis.Analyze(analysis.ReplayOnly(), run).Extended
 	step := run.Step
 	for step > 0 && !f.Trace.Steps[step].Happened() && !hasOwnHeadline(f, step) {
 		step--
 	}
-	return run.At(step)
+	return run.AtStep(step)
 }
 
 // hasOwnHeadline reports whether the model says what happens instead of the skipped event of a step.
@@ -46,5 +46,5 @@ func hasOwnHeadline(f *analysis.ExtendedRun, step int) bool {
 		return false
 	}
 	instead := s.Ending(f.Setup).Instead
-	return instead != nil && instead(engine.Moment{Trace: f.Trace, Step: step, Harm: -1, Acts: f.Marks.Acts}) != ""
+	return instead != nil && instead(engine.Moment{Trace: f.Trace, Step: step, Harm: -1, Acts: f.Landmarks.Acts}) != ""
 }

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/claim"
-	"interleave/engine/report/claims"
+	"interleave/engine/report/claimcheck"
 	"interleave/engine/statespace"
 	"interleave/scenarios/hdds17458"
 )
@@ -29,7 +29,7 @@ func TestClaimsAreTriedAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := hdds17458.Scenario()
 		for _, c := range s.Claims {
-			if claims.Of(c) == claims.BySearch {
+			if claimcheck.Of(c) == claimcheck.BySearch {
 				s.Claims = []claim.Claim{c}
 				break
 			}
@@ -41,17 +41,17 @@ func TestClaimsAreTriedAgain(t *testing.T) {
 		defer p.Close()
 		for _, c := range []struct {
 			wait time.Duration
-			want claims.Score
+			want claimcheck.Score
 		}{
-			{wait: 0, want: claims.Score{}},
-			{wait: 3 * claimTimeout, want: claims.Score{Open: 1}},
-			{wait: claimRetryDelay, want: claims.Score{Open: 1}},
-			{wait: time.Second, want: claims.Score{Met: 1}},
+			{wait: 0, want: claimcheck.Score{}},
+			{wait: 3 * claimTimeout, want: claimcheck.Score{Open: 1}},
+			{wait: claimRetryDelay, want: claimcheck.Score{Open: 1}},
+			{wait: time.Second, want: claimcheck.Score{Met: 1}},
 		} {
 			time.Sleep(c.wait)
 			synctest.Wait()
 			rows, more := p.Claims(s)
-			if got := claims.Count(rows); got != c.want {
+			if got := claimcheck.Count(rows); got != c.want {
 				t.Errorf("after another %v the score is %+v, want %+v", c.wait, got, c.want)
 			}
 			if want := len(rows) == 0; more != want {

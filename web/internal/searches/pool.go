@@ -8,8 +8,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/recording"
-	"interleave/engine/report/claims"
+	"interleave/engine/report/claimcheck"
+	"interleave/engine/traceinfo"
 	"interleave/web/internal/idlememory"
 )
 
@@ -52,8 +52,8 @@ func (j JobState) isFinal() bool { return j.Result.Complete || j.Result.Panic !=
 type job struct {
 	JobState
 	key        Key
-	claim      claims.Row // the result of a Claim
-	lastUsed   time.Time  // when it was asked for or done
+	claim      claimcheck.Row // the result of a Claim
+	lastUsed   time.Time      // when it was asked for or done
 	leaseTimer *time.Timer
 	ctx        context.Context
 	cancel     context.CancelFunc
@@ -73,7 +73,7 @@ type Pool struct {
 	memory    *idlememory.Releaser
 
 	onPanic       func(*engine.Panic) // is called when a model panics, once for each search
-	claimSearcher claims.Searcher     // searches each setup once
+	claimSearcher claimcheck.Searcher // searches each setup once
 
 	mu      sync.Mutex
 	jobs    map[Key]*job
@@ -89,7 +89,7 @@ type Pool struct {
 
 // newPool returns a pool that searches nothing yet.
 func newPool(failed func(*engine.Panic)) *Pool {
-	p := &Pool{onPanic: failed, claimSearcher: claims.Once(), jobs: map[Key]*job{}, running: map[Kind]*job{}}
+	p := &Pool{onPanic: failed, claimSearcher: claimcheck.Once(), jobs: map[Key]*job{}, running: map[Kind]*job{}}
 	p.confirmed = func(engine.Setup) (explore.Result, bool) { return explore.Result{}, false }
 	p.freed = sync.NewCond(&p.mu)
 	p.ctx, p.cancel = context.WithCancel(context.Background())
@@ -242,7 +242,7 @@ func (p *Pool) Forget(sc *engine.Scenario) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for key, j := range p.jobs {
-		if of := key.Setup.Scenario(); of == sc || slices.ContainsFunc(recording.Of(sc).Traces, func(t recording.Trace) bool { return t.ID == of.ID }) {
+		if of := key.Setup.Scenario(); of == sc || slices.ContainsFunc(traceinfo.Of(sc).Traces, func(t traceinfo.Trace) bool { return t.ID == of.ID }) {
 			p.cancelLocked(j)
 			delete(p.jobs, key)
 			if j.leaseTimer != nil {

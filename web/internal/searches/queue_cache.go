@@ -89,7 +89,7 @@ func (c *QueueCache[K, V]) FillTwo(ctx context.Context, mode Mode, keys []K, sea
 		defer second.Wait()
 		second.Go(func() {
 			c.queue.borrowSlot(ctx, func(ctx context.Context) {
-				_ = engine.Contain(func() { _, _ = get(ctx, missing[1]) }) // the caller's Get meets an error or a panic again
+				_ = engine.CatchPanic(func() { _, _ = get(ctx, missing[1]) }) // the caller's Get meets an error or a panic again
 			})
 		})
 		return get(ctx, missing[0])

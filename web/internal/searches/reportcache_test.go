@@ -4,12 +4,12 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // TestReportCacheSkipsUploads checks that the scenario of an opened file is not kept: the server forgets it.
 func TestReportCacheSkipsUploads(t *testing.T) {
-	opened := &engine.Scenario{Recording: &recording.Recording{Origin: recording.OriginTrace}}
+	opened := &engine.Scenario{Recording: &traceinfo.Recording{Origin: traceinfo.OriginTrace}}
 	for sc, want := range map[*engine.Scenario]int{{}: 1, opened: 2} {
 		var p ReportCache[int]
 		computed := 0

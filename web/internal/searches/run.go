@@ -12,7 +12,7 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/explore/ask"
 	"interleave/engine/explore/results"
-	"interleave/engine/report/claims"
+	"interleave/engine/report/claimcheck"
 )
 
 // Kind says what a search is for.
@@ -71,7 +71,7 @@ func (p *Pool) runJob(j *job) {
 	defer p.memory.Busy()()
 	kind := j.key.Kind
 	var result explore.Result
-	var claim claims.Row
+	var claim claimcheck.Row
 	if kind == Claim {
 		claim = p.checkClaim(j.ctx, j.key)
 	} else {
@@ -112,7 +112,7 @@ func (p *Pool) searchOrSimulate(j *job) (r explore.Result) {
 			p.freed.Wait()
 		}
 	}
-	f := engine.Contain(func() {
+	f := engine.CatchPanic(func() {
 		m := j.key.Setup.Machine()
 		switch {
 		case j.key.Kind == Query:
@@ -161,7 +161,7 @@ const (
 
 // Claims returns the results of a scenario's claims in their order, up to the first claim that is not tested yet. It
 // queues the untested claims to run next. more reports whether any results are missing.
-func (p *Pool) Claims(s *engine.Scenario) (rows []claims.Row, more bool) {
+func (p *Pool) Claims(s *engine.Scenario) (rows []claimcheck.Row, more bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	key := func(c claim.Claim) Key { return Key{Setup: s.Default(), Kind: Claim, Subject: c.ID} }
@@ -194,12 +194,12 @@ func (p *Pool) AwaitClaims(ctx context.Context, s *engine.Scenario) {
 }
 
 // checkClaim runs the test of a claim. The addresses of its result are those for the Report's links.
-func (p *Pool) checkClaim(ctx context.Context, k Key) claims.Row {
+func (p *Pool) checkClaim(ctx context.Context, k Key) claimcheck.Row {
 	s := k.Setup.Scenario()
 	claim := s.Claims[slices.IndexFunc(s.Claims, func(c claim.Claim) bool { return c.ID == k.Subject })]
 	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
 	defer cancel()
-	row, err := claims.Execute(ctx, s, claim, p.searchForClaim)
+	row, err := claimcheck.Execute(ctx, s, claim, p.searchForClaim)
 	if err != nil && ctx.Err() != nil {
 		err = fmt.Errorf("it takes longer than %v: viz claims %s has the time", claimTimeout, s.ID)
 	}
@@ -207,14 +207,14 @@ func (p *Pool) checkClaim(ctx context.Context, k Key) claims.Row {
 		p.onPanic(f)
 	}
 	row.Err = err
-	_ = engine.Contain(func() { // the link then keeps its step, and that page reports the panic
+	_ = engine.CatchPanic(func() { // the link then keeps its step, and that page reports the panic
 		row.Seen.At = beforeSkippedSteps(row.Seen.At)
 		row.Control.At = beforeSkippedSteps(row.Control.At)
 	})
 	return row
 }
 
-// searchForClaim is the [claims.Searcher] of the server.
+// searchForClaim is the [claimcheck.Searcher] of the server.
 func (p *Pool) searchForClaim(ctx context.Context, setup engine.Setup) (explore.Result, error) {
 	if r, ok := p.confirmed(setup); ok {
 		return r, nil

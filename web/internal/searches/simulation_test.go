@@ -9,7 +9,7 @@ import (
 
 	"interleave/engine/explore/results"
 	"interleave/scenarios/hdds13086"
-	"interleave/web/internal/failures"
+	"interleave/web/internal/paniclog"
 )
 
 // TestStoredSimulationIsRepeated stores runs without a violation, for a model in which they have one.
@@ -29,7 +29,7 @@ func TestStoredSimulationIsRepeated(t *testing.T) {
 		"release":     {prepare: (*Results).TrustStored, isStored: false, runs: 9},
 		"static site": {prepare: (*Results).KeepStored, isStored: true, runs: 9},
 	} {
-		rs := NewResults(failures.New(slog.New(slog.DiscardHandler)))
+		rs := NewResults(paniclog.New(slog.New(slog.DiscardHandler)))
 		defer rs.Close()
 		c.prepare(rs)
 		rs.Snapshot(setup.Scenario()).WatchSimulation(setup)
@@ -48,7 +48,7 @@ func TestStoredSimulationIsRepeated(t *testing.T) {
 }
 
 func TestSimulationIsNoSearch(t *testing.T) {
-	rs := NewResults(failures.New(slog.New(slog.DiscardHandler)))
+	rs := NewResults(paniclog.New(slog.New(slog.DiscardHandler)))
 	defer rs.Close()
 	setup := hdds13086.Scenario().Default()
 	r, ok := rs.Wait(t.Context(), SimulationKey(setup))

@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/web/internal/failures"
+	"interleave/web/internal/paniclog"
 )
 
 // TestOnlyWatchRenewsLease has a page read a reader's search, which takes longer than its lease.
@@ -25,7 +25,7 @@ func TestOnlyWatchRenewsLease(t *testing.T) {
 			key, _ := setups(t, gate)
 			search := key("om1=wait")
 			search.Setup.Scenario().Verdicts = "" // reading stored results would wait at the gate
-			rs := NewResults(failures.New(slog.New(slog.DiscardHandler)))
+			rs := NewResults(paniclog.New(slog.New(slog.DiscardHandler)))
 			defer rs.Close()
 			rs.KeepStored()
 			rs.Start(search)

@@ -10,7 +10,7 @@ import (
 	"interleave/engine/statespace"
 	"interleave/scenarios/hdds17458"
 	"interleave/scenarios/hdds17579"
-	"interleave/web/internal/failures"
+	"interleave/web/internal/paniclog"
 )
 
 // searchCounter is a machine that counts its searches.
@@ -30,7 +30,7 @@ func TestOnlyUntrustedResultsAreSearchedAgain(t *testing.T) {
 		s := hdds17458.Scenario()
 		build := s.Build
 		s.Build = func(u engine.Setup) engine.Machine { return searchCounter{build(u), &searches} }
-		rs := NewResults(failures.New(slog.New(slog.DiscardHandler)))
+		rs := NewResults(paniclog.New(slog.New(slog.DiscardHandler)))
 		defer rs.Close()
 		if trusted {
 			rs.TrustStored()
@@ -49,7 +49,7 @@ func TestOnlyUntrustedResultsAreSearchedAgain(t *testing.T) {
 func TestCurrentResultsAreSearchedOnlyOnRequest(t *testing.T) {
 	s := hdds17458.Scenario()
 	s.VerdictsAreCurrent = true
-	rs := NewResults(failures.New(slog.New(slog.DiscardHandler)))
+	rs := NewResults(paniclog.New(slog.New(slog.DiscardHandler)))
 	defer rs.Close()
 	got := rs.Snapshot(s).Watch(s.Default())
 	if !got.IsStored {
@@ -78,7 +78,7 @@ func TestCurrentResultsAreSearchedOnlyOnRequest(t *testing.T) {
 }
 
 func TestTooLargeSearchIsNotRepeated(t *testing.T) {
-	rs := NewResults(failures.New(slog.New(slog.DiscardHandler)))
+	rs := NewResults(paniclog.New(slog.New(slog.DiscardHandler)))
 	defer rs.Close()
 	patched := results.ReportSetups(hdds17579.Scenario())[1]
 	got := rs.Snapshot(patched.Scenario()).Watch(patched)

@@ -75,7 +75,7 @@ func MayUpgrade(setup engine.Setup, component string) (may bool) {
 	sc := setup.Scenario()
 	isItsVersion := func(sw engine.Switch) bool { return sw.Version && sw.Component == component }
 	if sc.Ending != nil && slices.ContainsFunc(sc.Switches, isItsVersion) {
-		_ = engine.Contain(func() { may = sc.Ending(setup).UpgradedTo != nil }) // the analysis of the run reports a panic
+		_ = engine.CatchPanic(func() { may = sc.Ending(setup).UpgradedTo != nil }) // the analysis of the run reports a panic
 	}
 	return may
 }

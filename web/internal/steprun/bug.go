@@ -14,7 +14,7 @@ func SearchStart(run *analysis.Result) (own analysis.VersionResult, others []ana
 	if mayShowBug || own.Panic != nil {
 		return own, nil
 	}
-	for _, box := range own.Of.InEachVersion(false).Versions {
+	for _, box := range own.Result.InEachVersion(false).Versions {
 		if box.Setup != own.Setup {
 			others = append(others, box)
 		} else if box.Outlook != nil { // it may have adopted the counterexample of another box
@@ -27,12 +27,12 @@ func SearchStart(run *analysis.Result) (own analysis.VersionResult, others []ana
 // FindsNoBug reports whether a finished search of the unpatched code has not found the bug in the settings of a run,
 // and the run has no failure of its own to tell. It also returns the boxes of that search: see [SearchStart].
 func FindsNoBug(run *analysis.Result) (box analysis.VersionResult, others []analysis.VersionResult, ok bool) {
-	unpatched := run.UnderRole(engine.SetupUnpatched)
+	unpatched := run.WithRole(engine.SetupUnpatched)
 	if unpatched == nil {
 		unpatched = run // the report has only one version
 	}
-	fails := unpatched.Extended.Marks.Failure >= 0 || run.Extended.Marks.Failure >= 0
-	if fails && len(run.At.Schedule) > 0 {
+	fails := unpatched.Extended.Landmarks.Failure >= 0 || run.Extended.Landmarks.Failure >= 0
+	if fails && len(run.Address.Schedule) > 0 {
 		return box, nil, false
 	}
 	box, others = SearchStart(unpatched)
@@ -56,12 +56,12 @@ type BugFailure struct {
 // FindBug returns the first failure of a run or its tail that is not another problem than the report's bug.
 func FindBug(run *analysis.Result) (BugFailure, bool) {
 	f := run.Extended
-	if f.Marks.Failure < 0 {
+	if f.Landmarks.Failure < 0 {
 		return BugFailure{}, false
 	}
-	for step := f.Marks.Failure; step <= LastTailStep(f); step++ {
-		mayBegin := step == f.Marks.Failure || violatesAnew(f.Trace, step)
-		if f.At(step) != analysis.Failed || !mayBegin {
+	for step := f.Landmarks.Failure; step <= LastTailStep(f); step++ {
+		mayBegin := step == f.Landmarks.Failure || violatesAnew(f.Trace, step)
+		if f.OutcomeAt(step) != analysis.Failed || !mayBegin {
 			continue
 		}
 		if told := run.Summarize(step); !told.IsOtherProblem {
@@ -73,8 +73,8 @@ func FindBug(run *analysis.Result) (BugFailure, bool) {
 
 // violatesAnew reports whether a step violates a property that the step before it did not.
 func violatesAnew(t engine.Trace, step int) bool {
-	for i, v := range t.Steps[step].Verdicts {
-		if v.Outcome == engine.Broken && t.Steps[step-1].Verdicts[i].Outcome != engine.Broken {
+	for i, v := range t.Steps[step].Properties {
+		if v.Result == engine.Violated && t.Steps[step-1].Properties[i].Result != engine.Violated {
 			return true
 		}
 	}

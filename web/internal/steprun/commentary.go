@@ -25,7 +25,7 @@ func (r *Run) Commentary() commentary.Commentary {
 func (r *Run) BareCommentary() commentary.Commentary {
 	result := r.result
 	if result == nil {
-		result = analysis.Analyze(r.source, r.addr.Alone(r.isSecond))
+		result = analysis.Analyze(r.backend, r.addr.SingleRun(r.isSecond))
 	}
 	return commentary.Commentary{Result: result, Timeline: r.Timeline(), Step: r.addr.Step}
 }

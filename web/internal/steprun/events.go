@@ -16,7 +16,7 @@ func IsElection(e engine.EventInfo) bool { return e.Sign == engine.Election }
 
 // A LinkedEvent is an event that can happen next, with the link that takes it.
 type LinkedEvent struct {
-	engine.Choice
+	engine.CandidateEvent
 	Link       page.Link
 	IsInjected bool   // the link changes a setting first
 	Setting    string // that change, in words
@@ -24,7 +24,7 @@ type LinkedEvent struct {
 }
 
 // SortEvents sorts events in place by component, with the environment's events last.
-func (r *Run) SortEvents(enabled []engine.Choice) {
+func (r *Run) SortEvents(enabled []engine.CandidateEvent) {
 	place := func(e engine.EventInfo) int {
 		i := slices.IndexFunc(r.addr.Scenario.Components, func(c engine.Component) bool { return c.Key == e.Component })
 		if e.Group == engine.GroupEnvironment {
@@ -34,5 +34,5 @@ func (r *Run) SortEvents(enabled []engine.Choice) {
 		}
 		return i
 	}
-	slices.SortStableFunc(enabled, func(a, b engine.Choice) int { return place(a.Event) - place(b.Event) })
+	slices.SortStableFunc(enabled, func(a, b engine.CandidateEvent) int { return place(a.Event) - place(b.Event) })
 }

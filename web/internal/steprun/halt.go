@@ -14,7 +14,7 @@ type HaltTest func(engine.State) string
 // NewHaltTest returns the test that the model declares for a setup.
 func NewHaltTest(setup engine.Setup) (test HaltTest) {
 	if ending := setup.Scenario().Ending; ending != nil {
-		_ = engine.Contain(func() { test = ending(setup).Halted }) // a panic is reported when the run is analysed
+		_ = engine.CatchPanic(func() { test = ending(setup).Halted }) // a panic is reported when the run is analysed
 	}
 	return test
 }
@@ -22,7 +22,7 @@ func NewHaltTest(setup engine.Setup) (test HaltTest) {
 // Holds reports whether the system cannot go on by itself in a state, for example because its leader has crashed.
 func (test HaltTest) Holds(state engine.State) (isHalted bool) {
 	if test != nil {
-		_ = engine.Contain(func() { isHalted = test(state) != "" })
+		_ = engine.CatchPanic(func() { isHalted = test(state) != "" })
 	}
 	return isHalted
 }
@@ -50,8 +50,8 @@ func (r *Run) replayElection(f faults.Injection) (run engine.Trace, endsHalt boo
 	if f.Reason != "" || !IsElection(f.Event) {
 		return run, false
 	}
-	_ = engine.Contain(func() { // a panic is reported if the reader opens that setup
-		untilShown := r.addr.Dropped()               // without the steps after the one shown
+	_ = engine.CatchPanic(func() { // a panic is reported if the reader opens that setup
+		untilShown := r.addr.Truncated()             // without the steps after the one shown
 		from := r.replays.Carry(untilShown, f.Setup) // the same run, with the setting that f needs
 		run = r.replays.Replay(f.Setup, append(slices.Clip(from.Schedule), f.Event.Event))
 		endsHalt = !NewHaltTest(f.Setup).Holds(run.Steps[run.Len()].State)

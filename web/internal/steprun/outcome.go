@@ -10,24 +10,24 @@ import (
 // Analysis returns the violations of r's own steps. Every kind of page has it.
 func (r *Run) Analysis() *analysis.Run { return r.analysis }
 
-// Result returns all that is known about r. It is nil unless the page offers [WithResult].
+// Result returns all that is known about r. It is nil unless the page offers [FeatureResult].
 func (r *Run) Result() *analysis.Result { return r.result }
 
 // OwnExtendedRun returns r with its tail, even if Next follows a counterexample: see [Run.Ahead]. It is nil if r has no
 // [Run.Result].
 func (r *Run) OwnExtendedRun() *analysis.ExtendedRun { return r.extended }
 
-// Verdict returns the box of each version. It is nil unless the page offers [WithVerdict].
+// Verdict returns the box of each version. It is nil unless the page offers [FeatureVerdict].
 func (r *Run) Verdict() *verdict.Verdict { return r.verdict }
 
 // HasFailed reports whether r has had a failure by the step shown.
 func (r *Run) HasFailed() bool {
-	return 0 <= r.extended.Marks.Failure && r.extended.Marks.Failure <= r.addr.Step
+	return 0 <= r.extended.Landmarks.Failure && r.extended.Landmarks.Failure <= r.addr.Step
 }
 
 // EndsPatchedRun reports whether the step shown is the last one of a run in which a patch has acted.
 func (r *Run) EndsPatchedRun() bool {
-	return r.addr.Step == r.extended.Trace.Len() && r.extended.Marks.Acts >= 0
+	return r.addr.Step == r.extended.Trace.Len() && r.extended.Landmarks.Acts >= 0
 }
 
 // EndsApart reports whether the step shown is the end of a patched run whose replicas stay different through no
@@ -51,9 +51,9 @@ func (r *Run) FirstViolationStep() int {
 // ViolatesProperty reports whether step n violates a required property that held before. The timeline asks
 // that of every step, so it allocates nothing.
 func (r *Run) ViolatesProperty(n int) bool {
-	verdicts := r.trace.Steps[n].Verdicts
+	verdicts := r.trace.Steps[n].Properties
 	for i := range verdicts {
-		if verdicts[i].Defect() && (n == 0 || r.trace.Steps[n-1].Verdicts[i].Outcome != engine.Broken) {
+		if verdicts[i].IsRequiredViolation() && (n == 0 || r.trace.Steps[n-1].Properties[i].Result != engine.Violated) {
 			return true
 		}
 	}
@@ -63,7 +63,7 @@ func (r *Run) ViolatesProperty(n int) bool {
 // Outlook returns whether a failure can still happen after the step shown. It returns nil if the step
 // has no outlook, for an opened file, and in a challenge.
 func (r *Run) Outlook() *analysis.Outlook {
-	if !r.Offers(WithResult | WithFuture) {
+	if !r.Offers(FeatureResult | FeatureFuture) {
 		return nil
 	}
 	o := r.result.Outlook()

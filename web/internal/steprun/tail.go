@@ -12,7 +12,7 @@ func LastTailStep(f *analysis.ExtendedRun) int { return min(f.Trace.Len(), addre
 // AdvanceIntoTail returns a new Run that is n steps into r's tail, or at its end if the tail is
 // shorter.
 func (r *Run) AdvanceIntoTail(n int) *Run {
-	later := r.newRun(r.extended.StepInto(r.addr, r.addr.Step+n), r.isSecond)
+	later := r.newRun(r.extended.AddressAt(r.addr, r.addr.Step+n), r.isSecond)
 	later.result = r.result
 	later.extended = r.extended
 	if later.addr.Step < r.addr.Step+n {

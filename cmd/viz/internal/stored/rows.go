@@ -21,11 +21,11 @@ func SearchRows(ctx context.Context, s *engine.Scenario, maxStates int) (r Resul
 	r = Results{Declared: s.Verdicts, Report: s.ReportVerdicts, Abstract: s.AbstractVerdicts}
 	limits := explore.Options{MaxStates: rowFactor * maxStates, MaxMemory: rowFactor * results.MaxMemory}
 	var earlier searchCache
-	if f := engine.Contain(func() {
+	if f := engine.CatchPanic(func() {
 		for _, setup := range unsearchedRows(s) {
 			result := earlier.search(ctx, setup.Machine(), limits)
 			if result.Ended != explore.Exhausted && !decidesCells(setup, result) {
-				warnings = append(warnings, fmt.Sprintf("the row %q of Check is published as not searched: %s", setup.Words(), result.Summary()))
+				warnings = append(warnings, fmt.Sprintf("the row %q of Check is published as not searched: %s", setup.Label(), result.Summary()))
 				continue
 			}
 			r.Report += "\n" + results.PrintInTable(setup, result) // a heading follows an empty line, even in an empty text

@@ -76,10 +76,10 @@ func (r Results) Apply(s *engine.Scenario) {
 // returns a warning for each skipped setup. For the rows, see [SearchRows]. The only error that it returns is ctx.Err().
 func Search(ctx context.Context, s *engine.Scenario, maxStates int) (r Results, warnings []string, err error) {
 	Results{}.Apply(s)
-	if f := engine.Contain(func() {
+	if f := engine.CatchPanic(func() {
 		r.Declared, warnings = searchDeclared(ctx, s, maxStates)
 		withoutTable := *s // CheckReport gives up at the first row that is too large
-		withoutTable.Answer = ""
+		withoutTable.AnswerText = ""
 		if r.Report, err = results.CheckReport(ctx, &withoutTable); err != nil {
 			warnings = append(warnings, fmt.Sprintf("the setup of the report's run is published as not checked: %v", err))
 		}
@@ -89,7 +89,7 @@ func Search(ctx context.Context, s *engine.Scenario, maxStates int) (r Results, 
 	r.Apply(s)
 	for _, setup := range results.ReportSetups(s) {
 		if _, isTooLarge := results.ReadSimulations(s)[setup]; isTooLarge {
-			warnings = append(warnings, fmt.Sprintf("the setup %q of the report's run is too large to search, and is published with random runs only", setup.Words()))
+			warnings = append(warnings, fmt.Sprintf("the setup %q of the report's run is too large to search, and is published with random runs only", setup.Label()))
 		}
 	}
 	r, ofRows, err := SearchRows(ctx, s, maxStates)

@@ -12,7 +12,7 @@ import (
 // follow a tail for 500 events, and detecting a loop can take three times as many events as closing it.
 const maxTail = 1500
 
-// Undecided is the value of Walker.DecidedAt for a property that no step has decided.
+// Undecided is the value of Walker.InevitableAt for a property that no step has decided.
 const Undecided = -1
 
 // Walker executes one run at a time, and checks properties after each event.
@@ -25,11 +25,11 @@ type Walker struct {
 	picker     eventPicker
 	UsedUp     func(engine.State) string // or nil
 
-	Events    []int // of the run
-	TailStart int   // the index in Events at which the tail begins
-	IsSettled bool  // the tail has come to rest or to a loop
-	IsExcused bool  // the tail misses an eventually-property, but a bound of the model is used up
-	DecidedAt []int // for each property, the step that violates it, or that meets a reachable one
+	Events       []int // of the run
+	TailStart    int   // the index in Events at which the tail begins
+	IsSettled    bool  // the tail has come to rest or to a loop
+	IsExcused    bool  // the tail misses an eventually-property, but a bound of the model is used up
+	InevitableAt []int // for each property, the step that violates it, or that meets a reachable one
 
 	open        []int // properties that a state may still violate, or meet for the first time
 	unmetInLoop []int // recurring properties that the tail has not met since markLoopStart
@@ -38,12 +38,12 @@ type Walker struct {
 // New returns a walker that watches all properties. They are the verdicts in the first state.
 func New(m engine.Machine, properties []engine.PropertyStatus) *Walker {
 	w := &Walker{
-		cursor:     engine.NewCursor(m),
-		Start:      m.Start(),
-		Properties: properties,
-		order:      turns.Of(m),
-		picker:     newEventPicker(m.Events()),
-		DecidedAt:  make([]int, len(properties)),
+		cursor:       engine.NewCursor(m),
+		Start:        m.Start(),
+		Properties:   properties,
+		order:        turns.Of(m),
+		picker:       newEventPicker(m.Events()),
+		InevitableAt: make([]int, len(properties)),
 	}
 	for i := range properties {
 		w.Watched = append(w.Watched, i)
@@ -71,7 +71,7 @@ func (w *Walker) reset() {
 	w.open = w.open[:0]
 	w.unmetInLoop = w.unmetInLoop[:0]
 	for _, i := range w.Watched {
-		w.DecidedAt[i] = Undecided
+		w.InevitableAt[i] = Undecided
 		if !w.Properties[i].Again {
 			w.open = append(w.open, i)
 		}
@@ -89,7 +89,7 @@ func (w *Walker) applyEvent(event int) {
 
 // checkUndecidedProperties tests each property in w.open against the current state. It removes an
 // always-property that is violated, and a reachable- or eventually-property that is met. For the first two
-// kinds, it records the step in w.DecidedAt. For an eventually-property, an entry there means
+// kinds, it records the step in w.InevitableAt. For an eventually-property, an entry there means
 // "violated", which judgeLivenessAtEnd decides after the tail.
 func (w *Walker) checkUndecidedProperties() {
 	for k := len(w.open) - 1; k >= 0; k-- {
@@ -100,7 +100,7 @@ func (w *Walker) checkUndecidedProperties() {
 		}
 		w.open = slices.Delete(w.open, k, k+1)
 		if kind != engine.KindEventually {
-			w.DecidedAt[i] = len(w.Events)
+			w.InevitableAt[i] = len(w.Events)
 		}
 	}
 }
@@ -170,11 +170,11 @@ func (w *Walker) judgeLivenessAtEnd() {
 	}
 	for _, i := range w.open {
 		if w.Properties[i].Kind == engine.KindEventually {
-			w.DecidedAt[i] = len(w.Events)
+			w.InevitableAt[i] = len(w.Events)
 		}
 	}
 	for _, i := range w.unmetInLoop {
-		w.DecidedAt[i] = len(w.Events)
+		w.InevitableAt[i] = len(w.Events)
 	}
 }
 
@@ -183,7 +183,7 @@ func (w *Walker) judgeLivenessAtEnd() {
 func (w *Walker) ReplayUntilDecided(events []int, property int) {
 	w.reset()
 	for _, event := range events {
-		if w.DecidedAt[property] != Undecided {
+		if w.InevitableAt[property] != Undecided {
 			break
 		}
 		if w.cursor.Allows(event) {

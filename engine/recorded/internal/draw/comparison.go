@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/recording"
 	"interleave/engine/scene"
 	"interleave/engine/scene/nested"
+	"interleave/engine/traceinfo"
 	"interleave/engine/value"
 )
 
@@ -127,7 +127,7 @@ func (d *drawing) belongsInComparison(variable string) bool {
 // that have values.
 func (d *drawing) comparedProcesses(outline []scene.Node) (columns []int, omitted []string) {
 	candidates := slices.DeleteFunc(slices.Clone(outline[:len(d.Names)]), func(n scene.Node) bool { return d.IsSilentProcess(n.Title) })
-	shown, rest := recording.ChooseNodes(candidates, d.actor, d.reads.variables, maxCompared)
+	shown, rest := traceinfo.ChooseNodes(candidates, d.actor, d.reads.variables, maxCompared)
 	for _, n := range shown {
 		columns = append(columns, d.Positions[n.Title])
 	}

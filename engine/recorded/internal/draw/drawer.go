@@ -5,12 +5,12 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded/internal/infer"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // A Drawer draws the states of a file in one setup. It is safe for concurrent use.
 type Drawer struct {
-	*infer.Layout
+	*infer.Topology
 	hidden map[string]bool // the variables that the setup hides
 	reads  propertyReads
 
@@ -20,18 +20,18 @@ type Drawer struct {
 }
 
 // New returns a drawer that hides nothing, and knows no property.
-func New(layout *infer.Layout) *Drawer {
-	c := &Drawer{Layout: layout}
+func New(topology *infer.Topology) *Drawer {
+	c := &Drawer{Topology: topology}
 	c.forms = sync.OnceValue(c.measureForms)
-	c.svgFrame = sync.OnceValue(func() string { return measureSVGFrame(layout.Trace) })
+	c.svgFrame = sync.OnceValue(func() string { return measureSVGFrame(topology.Trace) })
 	return c
 }
 
 // ForSetup returns a drawer of the same trace for a setup. It puts first what the violated property reads; property may
 // be nil. If layout is that of dr, the two drawers share what they measure in the trace.
-func (dr *Drawer) ForSetup(layout *infer.Layout, hidden map[string]bool, property *recording.Definition) *Drawer {
-	if layout != dr.Layout {
-		dr = New(layout)
+func (dr *Drawer) ForSetup(topology *infer.Topology, hidden map[string]bool, property *traceinfo.Definition) *Drawer {
+	if topology != dr.Topology {
+		dr = New(topology)
 	}
 	own := *dr
 	own.hidden = hidden

@@ -7,7 +7,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// A GraphDrawer draws the states of a state graph. The trace of its layout is only a sample of them.
+// A GraphDrawer draws the states of a state graph. The trace of its topology is only a sample of them.
 type GraphDrawer struct {
 	*Drawer
 	varsOf  func(state int) []trace.Var

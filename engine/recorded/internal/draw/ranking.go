@@ -9,8 +9,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/recording"
 	"interleave/engine/scene/nested"
+	"interleave/engine/traceinfo"
 	"interleave/engine/value"
 )
 
@@ -45,7 +45,7 @@ type propertyReads struct {
 var fieldInText = regexp.MustCompile(`\.([\pL_][\pL\pN_]*)|\["([\pL\pN_]+)"\]`)
 
 // newPropertyReads returns what a property reads. d may be nil.
-func newPropertyReads(d *recording.Definition) propertyReads {
+func newPropertyReads(d *traceinfo.Definition) propertyReads {
 	if d == nil {
 		return propertyReads{}
 	}

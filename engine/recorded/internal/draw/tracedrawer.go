@@ -18,7 +18,7 @@ type TraceDrawer struct {
 	columns func() ([]*columnPlan, []frontLosses)
 }
 
-// ForTrace returns a drawer for the states of the layout's own trace.
+// ForTrace returns a drawer for the states of the topology's own trace.
 func (dr *Drawer) ForTrace() *TraceDrawer {
 	t := dr.Trace
 	r := &TraceDrawer{Drawer: dr}

@@ -11,7 +11,7 @@ import (
 // findReorderedVariables returns the variables in which two processes, in some state, have equal values that are
 // written differently. An example is a record with its fields in another order. Outputs compare the texts of cells,
 // so these variables are shown in canonical form. All other variables stay as the file has them.
-func (lay *Layout) findReorderedVariables() map[string]bool {
+func (lay *Topology) findReorderedVariables() map[string]bool {
 	reordered := map[string]bool{}
 	if j := lay.Trace.Journal; j != nil && !j.HasNestedValues() { // spares most logs a pass over their lines
 		return reordered
@@ -40,7 +40,7 @@ func (lay *Layout) findReorderedVariables() map[string]bool {
 }
 
 // updateParts stores the parts of v by the position of their process, and returns those that are new.
-func (lay *Layout) updateParts(parts []value.Value, v value.Value) (updated []value.Value) {
+func (lay *Topology) updateParts(parts []value.Value, v value.Value) (updated []value.Value) {
 	for i, name := range v.Parts() {
 		if at, ok := lay.Positions[name]; ok && at < len(parts) && !isSpelledAlike(parts[at], v.Items[i]) {
 			parts[at] = v.Items[i]
@@ -78,7 +78,7 @@ func compareSpellings(a, b value.Value) int {
 
 // Spell returns one process's part of a variable in the form that is shown. That is the canonical form if two
 // processes ever write equal values of the variable differently.
-func (lay *Layout) Spell(variable string, part value.Value) value.Value {
+func (lay *Topology) Spell(variable string, part value.Value) value.Value {
 	if lay.reordered[variable] {
 		return sortMembers(part.Expanded())
 	}

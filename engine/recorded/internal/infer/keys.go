@@ -19,7 +19,7 @@ type naming struct {
 	processes, variables map[string]string  // keys by name, where they are not what [trace.SanitizeKey] returns
 }
 
-func newNaming(t *trace.Trace, guess *Layout) *naming {
+func newNaming(t *trace.Trace, guess *Topology) *naming {
 	n := &naming{processes: map[string]string{NoProcess: trace.SharedKey}, variables: map[string]string{}}
 	processes := trace.NewDistinctNames(trace.SharedKey)
 	variables := trace.DistinctNames{}

@@ -4,7 +4,7 @@ import "slices"
 
 // removeArchives removes the channels that only record past messages, and reports whether there were
 // any. An archive is shared, never shrinks, and stands beside a network that does.
-func (lay *Layout) removeArchives() bool {
+func (lay *Topology) removeArchives() bool {
 	count := len(lay.Channels)
 	for name, ch := range lay.Channels {
 		mayBeArchive := ch.keys == 0 && ch.keepsAll && ch.role == inNetwork && !ch.isChosen
@@ -17,7 +17,7 @@ func (lay *Layout) removeArchives() bool {
 
 // recordsNetwork reports whether a channel grows as messages enter or leave a network, and gains no
 // other message with a receiver.
-func (lay *Layout) recordsNetwork(variable string) bool {
+func (lay *Topology) recordsNetwork(variable string) bool {
 	records := false
 	for i := 1; i < len(lay.Trace.States); i++ {
 		changes := lay.Trace.ChangesBetween(i-1, i)
@@ -49,7 +49,7 @@ func (lay *Layout) recordsNetwork(variable string) bool {
 
 // mayBeShrinkingNetwork reports whether a variable may be a network from which messages are removed. It ignores
 // the channel's role, because a network whose messages move on to an archive is first mistaken for a buffer.
-func (lay *Layout) mayBeShrinkingNetwork(variable string) bool {
+func (lay *Topology) mayBeShrinkingNetwork(variable string) bool {
 	ch := lay.Channels[variable]
 	return ch != nil && !ch.keepsAll && !ch.isStore && !bufferName.MatchString(variable)
 }

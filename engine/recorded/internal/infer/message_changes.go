@@ -9,14 +9,14 @@ import (
 
 // MessagesByHolder returns the messages in a value of a channel, by the process that shows them. The key "" has those
 // of no process.
-func (lay *Layout) MessagesByHolder(ch *Channel, v value.Value) map[string][]Message {
+func (lay *Topology) MessagesByHolder(ch *Channel, v value.Value) map[string][]Message {
 	letters, _ := lay.messagesInChannel(ch, v)
 	return ch.groupByHolder(letters)
 }
 
 // MessagesAroundStep is like MessagesByHolder, for the values before and after a step. A message that the step marks
 // as lost has that mark in was. ok is false if a value does not have the shape of the channel.
-func (lay *Layout) MessagesAroundStep(ch *Channel, before, after value.Value) (was, is map[string][]Message, ok bool) {
+func (lay *Topology) MessagesAroundStep(ch *Channel, before, after value.Value) (was, is map[string][]Message, ok bool) {
 	old, wasChannel := lay.messagesInChannel(ch, before)
 	now, isChannel := lay.messagesInChannel(ch, after)
 	if !wasChannel || !isChannel {
@@ -32,7 +32,7 @@ func (lay *Layout) MessagesAroundStep(ch *Channel, before, after value.Value) (w
 }
 
 // ChangedHolders returns the holder of each message that a step adds to a channel, removes, or marks as lost.
-func (lay *Layout) ChangedHolders(ch *Channel, changed trace.Change) (holders []string) {
+func (lay *Topology) ChangedHolders(ch *Channel, changed trace.Change) (holders []string) {
 	came, went := lay.addedAndRemovedMessages(ch, changed)
 	for _, l := range slices.Concat(came, went, lay.newlyLostMessages(ch, changed)) {
 		holders = append(holders, ch.holdingProcess(l))
@@ -42,7 +42,7 @@ func (lay *Layout) ChangedHolders(ch *Channel, changed trace.Change) (holders []
 
 // ChangedEntries returns the entries that a step adds to a channel, those that it removes, and all that the channel has
 // afterwards. Entries are messages, and the marks that a bag has for lost or used-up messages.
-func (lay *Layout) ChangedEntries(ch *Channel, changed trace.Change) (came, went, present []Message) {
+func (lay *Topology) ChangedEntries(ch *Channel, changed trace.Change) (came, went, present []Message) {
 	came, went = withoutRepeatedEntries(lay.addedAndRemovedEntries(ch, changed))
 	present, _ = lay.entriesInChannel(ch, changed.After)
 	return came, went, present
@@ -50,7 +50,7 @@ func (lay *Layout) ChangedEntries(ch *Channel, changed trace.Change) (came, went
 
 // DescribeChannelChange names a message that is added to a channel or removed from it, such as one that waits in its
 // sender's buffer. It returns "" for any other change.
-func (lay *Layout) DescribeChannelChange(changed trace.Change) string {
+func (lay *Topology) DescribeChannelChange(changed trace.Change) string {
 	ch := lay.Channels[changed.Name]
 	if ch == nil {
 		return ""

@@ -97,7 +97,7 @@ func visitRecords(v value.Value, depth int, visit func(value.Value)) {
 }
 
 // findChannels finds the variables that hold messages. The reader's choices win over the guess.
-func (lay *Layout) findChannels(chosen map[string]bool) {
+func (lay *Topology) findChannels(chosen map[string]bool) {
 	for i, v := range lay.Trace.States[0].Vars {
 		for keys := 2; keys >= 0; keys-- {
 			hasPairs := keys == 2 && len(v.Value.Keys) > 0 && v.Value.Keys[0].Kind == value.Sequence
@@ -143,7 +143,7 @@ func (lay *Layout) findChannels(chosen map[string]bool) {
 // surveyChannel examines a variable in all states, and records in ch what it has seen. fits reports that the
 // variable always has the shape of a channel, and is not always empty. isLikely reports that its name or its values
 // suggest messages.
-func (lay *Layout) surveyChannel(ch *Channel, variable int) (fits, isLikely bool) {
+func (lay *Topology) surveyChannel(ch *Channel, variable int) (fits, isLikely bool) {
 	first := lay.Trace.States[0].Vars[variable].Value
 	fits = true
 	hasTypes := false
@@ -182,7 +182,7 @@ func (lay *Layout) surveyChannel(ch *Channel, variable int) (fits, isLikely bool
 }
 
 // arePeers reports whether two processes have a variable in common, so that they are of one kind.
-func (lay *Layout) arePeers(a, b string) bool {
+func (lay *Topology) arePeers(a, b string) bool {
 	return slices.ContainsFunc(lay.Trace.States[0].Vars, func(v trace.Var) bool {
 		return lay.parts[processVariable{variable: v.Name, process: a}] && lay.parts[processVariable{variable: v.Name, process: b}]
 	})
@@ -190,7 +190,7 @@ func (lay *Layout) arePeers(a, b string) bool {
 
 // orientTwoKeyChannels decides which key is the sender in a channel such as msgs[a][b]. It swaps sender and
 // receiver if the supposed receiver adds messages more often than the supposed sender.
-func (lay *Layout) orientTwoKeyChannels() {
+func (lay *Topology) orientTwoKeyChannels() {
 	votes := map[*Channel]int{}
 	for i := 1; i < len(lay.Trace.States) && len(lay.Channels) > 0; i++ {
 		changes := lay.Trace.ChangesBetween(i-1, i)
@@ -220,20 +220,20 @@ func (lay *Layout) orientTwoKeyChannels() {
 }
 
 // WithoutChannelChanges returns the changes of the variables that hold no messages.
-func (lay *Layout) WithoutChannelChanges(changes []trace.Change) []trace.Change {
+func (lay *Topology) WithoutChannelChanges(changes []trace.Change) []trace.Change {
 	return slices.DeleteFunc(slices.Clone(changes), func(change trace.Change) bool { return lay.Channels[change.Name] != nil })
 }
 
 // messagesInChannel lists the messages in a value of a channel. It returns false if the value has
 // another shape.
-func (lay *Layout) messagesInChannel(ch *Channel, v value.Value) ([]Message, bool) {
+func (lay *Topology) messagesInChannel(ch *Channel, v value.Value) ([]Message, bool) {
 	all, ok := lay.entriesInChannel(ch, v)
 	return removeNonMessages(all), ok
 }
 
 // entriesInChannel is like messagesInChannel, but includes the entries of a bag whose count is not
 // positive.
-func (lay *Layout) entriesInChannel(ch *Channel, v value.Value) ([]Message, bool) {
+func (lay *Topology) entriesInChannel(ch *Channel, v value.Value) ([]Message, bool) {
 	var all []Message
 	ok := lay.collectMessages(ch, v, nil, &all)
 	return all, ok
@@ -241,7 +241,7 @@ func (lay *Layout) entriesInChannel(ch *Channel, v value.Value) ([]Message, bool
 
 // hasRecordSetPerKey reports whether a value has a set of records for each of some keys, such as
 // rounds.
-func (lay *Layout) hasRecordSetPerKey(v value.Value) bool {
+func (lay *Topology) hasRecordSetPerKey(v value.Value) bool {
 	return v.Kind != value.Set && len(v.Items) > 0 && !slices.ContainsFunc(v.Items, func(item value.Value) bool {
 		if lay.hasRecordSetPerKey(item) {
 			return false
@@ -253,13 +253,13 @@ func (lay *Layout) hasRecordSetPerKey(v value.Value) bool {
 
 // mayBeSet reports whether a value is a set. In TLC's JSON, which writes sets as arrays, a sequence may be a set
 // too.
-func (lay *Layout) mayBeSet(v value.Value) bool {
+func (lay *Topology) mayBeSet(v value.Value) bool {
 	return v.Kind == value.Set || v.Kind == value.Sequence && lay.Trace.LacksSets
 }
 
 // collectMessages appends to all the messages in v, which is reached through keys. It returns false
 // if v does not have the shape of the channel.
-func (lay *Layout) collectMessages(ch *Channel, v value.Value, keys []string, all *[]Message) bool {
+func (lay *Topology) collectMessages(ch *Channel, v value.Value, keys []string, all *[]Message) bool {
 	switch {
 	case v.Kind == value.None:
 		return true
@@ -282,7 +282,7 @@ func (lay *Layout) collectMessages(ch *Channel, v value.Value, keys []string, al
 	return true
 }
 
-func (lay *Layout) collectMessagesOfRoute(ch *Channel, v value.Value, route Message, all *[]Message) bool {
+func (lay *Topology) collectMessagesOfRoute(ch *Channel, v value.Value, route Message, all *[]Message) bool {
 	beginsWithProcess := func() bool { return v.Kind == value.Map && !trace.IsNumber(v.PartName(0)) && lay.Has(v.PartName(0)) }
 	if lay.hasRecordSetPerKey(v) && !lay.IsKeyedByProcesses(v) && !beginsWithProcess() {
 		for i, item := range v.Items {
@@ -346,7 +346,7 @@ func (ch *Channel) routeFromKeys(keys []string) Message {
 }
 
 // processesInFields returns the processes that a message names in one of the fields.
-func (lay *Layout) processesInFields(message value.Value, fields []string) []string {
+func (lay *Topology) processesInFields(message value.Value, fields []string) []string {
 	field, ok := trace.FindMessageField(message, fields)
 	members := field.Items
 	if ok && !lay.mayBeSet(field) {

@@ -18,7 +18,7 @@ type layoutChoice struct {
 
 // MessageSettings returns a setting for each variable that has the shape of a channel. The note of
 // its first choice has the guess.
-func (lay *Layout) MessageSettings() (all []engine.Switch) {
+func (lay *Topology) MessageSettings() (all []engine.Switch) {
 	for i, v := range lay.Trace.States[0].Vars {
 		if !lay.MayBeChannel[v.Name] || len(all) >= maxMessageSettings && lay.Channels[v.Name] == nil {
 			continue

@@ -12,7 +12,7 @@ import (
 // fields that name processes in most messages of a variable. If a message already has a sender and a usual receiver
 // field, a third such field says what the message is about, such as a transaction. That field is never taken for a
 // receiver.
-func (lay *Layout) guessEndFields() {
+func (lay *Topology) guessEndFields() {
 	subjects := map[string]bool{}
 	for i, v := range lay.Trace.States[0].Vars {
 		if !hasNetworkName(v.Name) && !hasQueueName(v.Name) {
@@ -55,7 +55,7 @@ func (lay *Layout) guessEndFields() {
 // noteNonReceiverFields adds to subjects the fields of a message that cannot be its receiver, because they name
 // another kind of process than its receiver field does. It does so only if a further field is left to name the
 // sender.
-func (lay *Layout) noteNonReceiverFields(record value.Value, subjects map[string]bool) {
+func (lay *Topology) noteNonReceiverFields(record value.Value, subjects map[string]bool) {
 	to, _ := trace.FindMessageField(record, trace.ReceiverFields)
 	var others []int
 	for i, key := range record.Keys {
@@ -75,7 +75,7 @@ func (lay *Layout) noteNonReceiverFields(record value.Value, subjects map[string
 // voteOnSender is like [trace.FieldPair.SenderVoteByName], for the records of a variable. The names decide only if both
 // point the same way. Otherwise the sender is the only one of the two fields that names the process which adds a
 // record.
-func (lay *Layout) voteOnSender(variable string, pair trace.FieldPair) int {
+func (lay *Topology) voteOnSender(variable string, pair trace.FieldPair) int {
 	if hint := pair.SenderVoteByName(); hint*hint > 1 {
 		return hint
 	}

@@ -23,7 +23,7 @@ type fillers struct {
 
 // removeUnprovenChannels removes the per-process channels for which the trace has no evidence that they hold
 // messages. It reports whether it removed any.
-func (lay *Layout) removeUnprovenChannels() bool {
+func (lay *Topology) removeUnprovenChannels() bool {
 	doubtful := map[*Channel]*fillers{}
 	hasSharedNetwork := false
 	for _, ch := range lay.Channels {
@@ -46,7 +46,7 @@ func (lay *Layout) removeUnprovenChannels() bool {
 	return len(lay.Channels) < count
 }
 
-func (lay *Layout) isProven(ch *Channel, f fillers, hasSharedNetwork bool) bool {
+func (lay *Topology) isProven(ch *Channel, f fillers, hasSharedNetwork bool) bool {
 	switch {
 	case ch.role == wasRead:
 		return f.fromNetwork || lay.Trace.IsSample || !hasSharedNetwork
@@ -64,7 +64,7 @@ func (lay *Layout) isProven(ch *Channel, f fillers, hasSharedNetwork bool) bool 
 }
 
 // observeFillers notes who adds to the doubtful channels in the step that leads to a state.
-func (lay *Layout) observeFillers(state int, doubtful map[*Channel]*fillers) {
+func (lay *Topology) observeFillers(state int, doubtful map[*Channel]*fillers) {
 	changes := lay.Trace.ChangesBetween(state-1, state)
 	came := map[*Channel][]Message{}
 	takers := map[string]bool{}

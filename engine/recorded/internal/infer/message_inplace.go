@@ -11,7 +11,7 @@ import (
 
 // messagesReadInPlace returns the messages that the actor of a step reads and leaves in the network:
 // those that the action has as arguments, or else the one that fits the step best.
-func (lay *Layout) messagesReadInPlace(m stateStep, actor string, t channelTraffic) []Message {
+func (lay *Topology) messagesReadInPlace(m stateStep, actor string, t channelTraffic) []Message {
 	if actor == NoProcess || len(lay.Channels) == 0 {
 		return nil
 	}
@@ -40,7 +40,7 @@ func (lay *Layout) messagesReadInPlace(m stateStep, actor string, t channelTraff
 
 // readableMessages returns one copy of each broadcast in the network, and of each message to the
 // actor in the channels that isSearched accepts.
-func (lay *Layout) readableMessages(vars []trace.Var, actor string, isSearched func(*Channel) bool) (all []Message) {
+func (lay *Topology) readableMessages(vars []trace.Var, actor string, isSearched func(*Channel) bool) (all []Message) {
 	for _, v := range vars {
 		if ch := lay.Channels[v.Name]; ch != nil && ch.role == inNetwork {
 			letters, _ := lay.messagesInChannel(ch, v.Value)
@@ -59,7 +59,7 @@ func (lay *Layout) readableMessages(vars []trace.Var, actor string, isSearched f
 // findCopiedMessage returns the message whose content the actor takes into its own values. It returns
 // none if several fit equally well. A number or a truth value may be equal by chance. Such values
 // count only in an action with a name like ReceiveVote, which says that a message is received.
-func (lay *Layout) findCopiedMessage(m stateStep, actor string, sent []Message) []Message {
+func (lay *Topology) findCopiedMessage(m stateStep, actor string, sent []Message) []Message {
 	// Messages are read in place from one shared network that keeps them all. A sample has no
 	// consecutive states, so it cannot show that none is removed.
 	neverShrinks := func(ch *Channel) bool { return ch.keepsAll && ch.keys == 0 && !lay.Trace.IsSample }
@@ -111,7 +111,7 @@ func (lay *Layout) findCopiedMessage(m stateStep, actor string, sent []Message) 
 	return best
 }
 
-func (lay *Layout) hasChannel(is func(*Channel) bool) bool {
+func (lay *Topology) hasChannel(is func(*Channel) bool) bool {
 	for _, ch := range lay.Channels {
 		if ch.role == inNetwork && is(ch) {
 			return true
@@ -133,7 +133,7 @@ func namesTypeOf(action string, l Message) bool {
 
 // foreignValues returns the values in gained that the actor must have got from elsewhere. These are names that it
 // did not have before, did not get as arguments, and does not send in this step.
-func (lay *Layout) foreignValues(gained, args map[string]bool, actor string, before []trace.Var, sent []Message) map[string]bool {
+func (lay *Topology) foreignValues(gained, args map[string]bool, actor string, before []trace.Var, sent []Message) map[string]bool {
 	own := map[string]bool{"TRUE": true, "FALSE": true}
 	for _, v := range before {
 		if lay.IsPerProcess[v.Name] && lay.Channels[v.Name] == nil {
@@ -155,7 +155,7 @@ func (lay *Layout) foreignValues(gained, args map[string]bool, actor string, bef
 }
 
 // comparableBody returns a message in the form in which it is compared with others.
-func (lay *Layout) comparableBody(body value.Value) value.Value {
+func (lay *Topology) comparableBody(body value.Value) value.Value {
 	if lay.Trace.LacksSets {
 		return asInJSON(body)
 	}

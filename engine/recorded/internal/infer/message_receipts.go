@@ -15,7 +15,7 @@ var exchangingName = regexp.MustCompile(`(?i)rec(ei)?v|rcv|deliver|exchange|hear
 // receiptEvidence holds the evidence of who has taken the messages that leave the network in one
 // step. Rounds of synchronous protocols deliver to many processes at once.
 type receiptEvidence struct {
-	layout      *Layout
+	topology    *Topology
 	action      string
 	actor       string
 	changed     []string                   // the processes whose own values change
@@ -25,9 +25,9 @@ type receiptEvidence struct {
 	endFields   []string
 }
 
-func (lay *Layout) newReceiptEvidence(m stateStep, actor string) receiptEvidence {
+func (lay *Topology) newReceiptEvidence(m stateStep, actor string) receiptEvidence {
 	r := receiptEvidence{
-		layout:      lay,
+		topology:    lay,
 		action:      m.action.Name,
 		actor:       actor,
 		sharedGains: map[string]bool{},
@@ -73,7 +73,7 @@ func (r receiptEvidence) isHandled(l Message, senders map[string]bool) bool {
 	switch words := spaceWords(r.action); {
 	case l.to == "" || discardingName.MatchString(r.action):
 		return false
-	case r.actor == NoProcess && isReceiving(r.action) && r.layout.hasGuessedReceiver(l):
+	case r.actor == NoProcess && isReceiving(r.action) && r.topology.hasGuessedReceiver(l):
 		return true
 	case faultName.MatchString(r.action):
 		return false

@@ -53,7 +53,7 @@ func (ch *Channel) DescribeRole() string {
 
 // assignChannelRoles finds the channels that are not the network. These are a sender's buffer, whose messages
 // move on to another channel, and variables that record lost or received messages.
-func (lay *Layout) assignChannelRoles() {
+func (lay *Topology) assignChannelRoles() {
 	forwards, takes := lay.findForwardedAndTaken()
 	vars := lay.Trace.States[0].Vars
 	for _, v := range vars {
@@ -100,7 +100,7 @@ type arrivals struct {
 
 // markReceiverStores finds the variables in which processes keep messages that they took from the network, whatever
 // the variables are called. In such a variable, every message from another process was in the network before.
-func (lay *Layout) markReceiverStores() {
+func (lay *Topology) markReceiverStores() {
 	all := lay.observeArrivals()
 	isStore := func(ch *Channel) bool {
 		if ch.role != inNetwork {
@@ -129,7 +129,7 @@ func (lay *Layout) markReceiverStores() {
 }
 
 // observeArrivals returns the arrivals of each channel that gets messages.
-func (lay *Layout) observeArrivals() map[*Channel]*arrivals {
+func (lay *Topology) observeArrivals() map[*Channel]*arrivals {
 	all := map[*Channel]*arrivals{}
 	for i := 1; i < len(lay.Trace.States) && len(lay.Channels) > 1 && !lay.Trace.IsSample; i++ {
 		for _, change := range lay.Trace.ChangesBetween(i-1, i) {
@@ -158,7 +158,7 @@ func (lay *Layout) observeArrivals() map[*Channel]*arrivals {
 }
 
 // noteSourceChannels notes the other channels that had some messages in the state before they came.
-func (lay *Layout) noteSourceChannels(ch *Channel, a *arrivals, came []Message, before []trace.Var) {
+func (lay *Topology) noteSourceChannels(ch *Channel, a *arrivals, came []Message, before []trace.Var) {
 	isFound := make([]bool, len(came))
 	for _, v := range before {
 		if other := lay.Channels[v.Name]; other != nil && other != ch && other.role == inNetwork {
@@ -176,7 +176,7 @@ func (lay *Layout) noteSourceChannels(ch *Channel, a *arrivals, came []Message, 
 
 // findForwardedAndTaken returns two sets of channels. From a channel in forwards, a sender moves its own messages
 // to another channel. From a channel in takes, a receiver removes messages.
-func (lay *Layout) findForwardedAndTaken() (forwards, takes map[*Channel]bool) {
+func (lay *Topology) findForwardedAndTaken() (forwards, takes map[*Channel]bool) {
 	forwards = map[*Channel]bool{}
 	takes = map[*Channel]bool{}
 	for i := 1; i < len(lay.Trace.States) && len(lay.Channels) > 1 && !lay.Trace.IsSample; i++ {

@@ -34,7 +34,7 @@ type channelTraffic struct {
 	queued     []Message // added to their sender's buffer
 }
 
-func (lay *Layout) collectChannelTraffic(changes []trace.Change, before func() []trace.Var) channelTraffic {
+func (lay *Topology) collectChannelTraffic(changes []trace.Change, before func() []trace.Var) channelTraffic {
 	var t channelTraffic
 	for _, change := range changes {
 		ch := lay.Channels[change.Name]
@@ -67,7 +67,7 @@ func (lay *Layout) collectChannelTraffic(changes []trace.Change, before func() [
 
 // faultFromCounter returns "Drop" or "Duplicate" if a step changes a counter of that fault, or else "".
 // Specifications use such counters to bound their faults, and often have a single action for all faults.
-func (lay *Layout) faultFromCounter(changes []trace.Change) string {
+func (lay *Topology) faultFromCounter(changes []trace.Change) string {
 	for _, outer := range changes {
 		parts := []trace.Change{outer}
 		if outer.After.Kind == value.Record && !lay.IsPerProcess[outer.Name] {
@@ -89,7 +89,7 @@ func (lay *Layout) faultFromCounter(changes []trace.Change) string {
 }
 
 // newlyLostMessages returns the messages that a step marks as lost in a bag.
-func (lay *Layout) newlyLostMessages(ch *Channel, change trace.Change) []Message {
+func (lay *Topology) newlyLostMessages(ch *Channel, change trace.Change) []Message {
 	if !ch.marksLosses {
 		return nil
 	}
@@ -106,7 +106,7 @@ func (lay *Layout) newlyLostMessages(ch *Channel, change trace.Change) []Message
 
 // InterpretStep returns the process that takes a step, or NoProcess, and what happens to messages
 // in it. changes and the variables before the step must be unpacked.
-func (lay *Layout) InterpretStep(action trace.Action, changes []trace.Change, before func() []trace.Var) (actor string, transits []engine.Transit) {
+func (lay *Topology) InterpretStep(action trace.Action, changes []trace.Change, before func() []trace.Var) (actor string, transits []engine.Transit) {
 	m := stateStep{action, changes, before}
 	t := lay.collectChannelTraffic(m.changes, m.before)
 	m.action.Name = cmp.Or(lay.faultFromCounter(m.changes), m.action.Name)
@@ -195,7 +195,7 @@ func phaseOfRemovedMessage(l Message, actor, action string) engine.Phase {
 }
 
 // MessagesInFlight returns the messages in the network of a state.
-func (lay *Layout) MessagesInFlight(vars []trace.Var) (all []engine.Transit) {
+func (lay *Topology) MessagesInFlight(vars []trace.Var) (all []engine.Transit) {
 	for _, v := range vars {
 		if ch := lay.Channels[v.Name]; ch != nil && ch.role == inNetwork {
 			letters, _ := lay.messagesInChannel(ch, v.Value)
@@ -213,7 +213,7 @@ func (lay *Layout) MessagesInFlight(vars []trace.Var) (all []engine.Transit) {
 
 // newNetworkLookup returns a function that finds a message in the network of a state, also as a
 // broadcast.
-func (lay *Layout) newNetworkLookup(vars []trace.Var) func(Message) (Message, bool) {
+func (lay *Topology) newNetworkLookup(vars []trace.Var) func(Message) (Message, bool) {
 	var all []Message
 	var ids []value.Value
 	for _, v := range vars {
@@ -237,7 +237,7 @@ func (lay *Layout) newNetworkLookup(vars []trace.Var) func(Message) (Message, bo
 }
 
 // KnownTransits returns the transits whose sender and receiver are both processes.
-func (lay *Layout) KnownTransits(transits []engine.Transit) (known []engine.Transit) {
+func (lay *Topology) KnownTransits(transits []engine.Transit) (known []engine.Transit) {
 	for _, t := range transits {
 		if lay.Has(t.From) && lay.Has(t.To) {
 			known = append(known, t)

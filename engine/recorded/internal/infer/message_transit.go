@@ -35,7 +35,7 @@ func newTransit(l Message, phase engine.Phase) engine.Transit {
 
 // findActor returns the process that takes a step. The best evidence is PlusCal's pc, then an
 // argument whose own variables change, then the messages.
-func (lay *Layout) findActor(m stateStep, came, went []Message) string {
+func (lay *Topology) findActor(m stateStep, came, went []Message) string {
 	if atLabel := lay.findActorByPC(m); atLabel != "" {
 		return atLabel
 	}
@@ -65,7 +65,7 @@ func isReceiving(action string) bool {
 
 // isReceiverCertain reports whether the receiver of a message that leaves the network is known well
 // enough to be blamed for the step. changed are the processes whose own values change.
-func (lay *Layout) isReceiverCertain(l Message, changed []string, a trace.Action) bool {
+func (lay *Topology) isReceiverCertain(l Message, changed []string, a trace.Action) bool {
 	switch {
 	case len(lay.processesInFields(l.Body, lay.Trace.EndFields().Receivers)) > 0, slices.Contains(changed, l.to):
 		return true
@@ -78,13 +78,13 @@ func (lay *Layout) isReceiverCertain(l Message, changed []string, a trace.Action
 
 // hasGuessedReceiver reports whether the receiver of a message is in a field that neither has a usual
 // name nor was given.
-func (lay *Layout) hasGuessedReceiver(l Message) bool {
+func (lay *Topology) hasGuessedReceiver(l Message) bool {
 	return len(lay.processesInFields(l.Body, lay.ends.Receivers)) > 0 && len(lay.processesInFields(l.Body, lay.Trace.EndFields().Receivers)) == 0
 }
 
 // findActorByPC returns the only process whose pc moves, or else the only one whose pc has the name
 // of the action. It is empty if there is none.
-func (lay *Layout) findActorByPC(m stateStep) string {
+func (lay *Topology) findActorByPC(m stateStep) string {
 	if lay.keyVariable != "pc" {
 		return ""
 	}
@@ -114,14 +114,14 @@ func commonSenderOrReceiver(letters []Message, end func(Message) string) string 
 
 // addedAndRemovedMessages returns the messages that a step adds to a channel, and those that it
 // takes out.
-func (lay *Layout) addedAndRemovedMessages(ch *Channel, change trace.Change) (came, went []Message) {
+func (lay *Topology) addedAndRemovedMessages(ch *Channel, change trace.Change) (came, went []Message) {
 	came, went = lay.addedAndRemovedEntries(ch, change)
 	return removeNonMessages(came), removeNonMessages(went)
 }
 
 // addedAndRemovedEntries is like addedAndRemovedMessages, but keeps the entries of a bag (a map from
 // message to count) whose count is zero or negative. Such entries mark used-up or lost messages.
-func (lay *Layout) addedAndRemovedEntries(ch *Channel, change trace.Change) (came, went []Message) {
+func (lay *Topology) addedAndRemovedEntries(ch *Channel, change trace.Change) (came, went []Message) {
 	before, wasChannel := lay.entriesInChannel(ch, change.Before)
 	after, isChannel := lay.entriesInChannel(ch, change.After)
 	if !wasChannel || !isChannel {

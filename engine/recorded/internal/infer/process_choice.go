@@ -28,7 +28,7 @@ type keyedVariable struct {
 
 // keyedVariables returns the variables of a trace that have several keys, and then such fields of its wrappers.
 // Those with stable keys come first, so that the limit on choices never drops one that a link may name.
-func (lay *Layout) keyedVariables(t *trace.Trace) (all []keyedVariable) {
+func (lay *Topology) keyedVariables(t *trace.Trace) (all []keyedVariable) {
 	listed := map[string]bool{}
 	add := func(from *trace.Trace, firstNumber int) {
 		for i, v := range from.States[0].Vars {
@@ -48,7 +48,7 @@ func (lay *Layout) keyedVariables(t *trace.Trace) (all []keyedVariable) {
 
 // ProcessSetting returns the setting with which a reader chooses the processes. lay must be the guessed layout. The
 // first choice is the guess. Each other choice has a Note only if it is plausible.
-func (lay *Layout) ProcessSetting() engine.Switch {
+func (lay *Topology) ProcessSetting() engine.Switch {
 	variables := lay.keyedVariables(lay.Original)
 	guess := engine.Option{Key: "auto", Title: "found in the file", Note: lay.describeGuess(variables), Members: listFirstKeys(lay.Names)}
 	none := engine.Option{Key: "none", Title: "no processes"}
@@ -74,7 +74,7 @@ func (lay *Layout) ProcessSetting() engine.Switch {
 
 // describeGuess says where the guessed processes come from. It names those that are not keys of their variable,
 // because the choice of that variable lacks them.
-func (lay *Layout) describeGuess(variables []keyedVariable) string {
+func (lay *Topology) describeGuess(variables []keyedVariable) string {
 	switch {
 	case lay.keyVariable == "" && len(lay.Names) == 0:
 		return "the file names no process"
@@ -94,7 +94,7 @@ func (lay *Layout) describeGuess(variables []keyedVariable) string {
 }
 
 // isPlausible reports whether the keys of a variable might be the processes instead of those that were guessed.
-func (lay *Layout) isPlausible(v keyedVariable) bool {
+func (lay *Topology) isPlausible(v keyedVariable) bool {
 	if len(v.keys) > maxClusterSize {
 		return false
 	}

@@ -10,7 +10,7 @@ import (
 // guesses, so this file repeats them. Its results must not change.
 
 // compareWithFormerGuesses sets lay.formerGuesses and lay.guessRevision. t is the trace with only its stable keys.
-func (lay *Layout) compareWithFormerGuesses(t *trace.Trace, candidates []*processCandidate, e nameEvidence) {
+func (lay *Topology) compareWithFormerGuesses(t *trace.Trace, candidates []*processCandidate, e nameEvidence) {
 	for i, rules := range []guessRules{rulesOfRevision6(), rulesOfRevision7(t, candidates, e)} {
 		former := guessByRules(t, candidates, e, rules).ProcessSet
 		if !slices.Equal(former.Names, lay.Names) || former.keyVariable == "" && lay.keyVariable != "" {
@@ -48,13 +48,13 @@ func rulesOfRevision7(t *trace.Trace, candidates []*processCandidate, e nameEvid
 }
 
 // wasSplit reports whether a former guess gave each of its processes a part of a variable that is shared now.
-func (lay *Layout) wasSplit(variable string) bool {
+func (lay *Topology) wasSplit(variable string) bool {
 	splits := func(former ProcessSet) bool { return former.IsPerProcess[variable] }
 	return !lay.IsPerProcess[variable] && slices.ContainsFunc(lay.formerGuesses, splits)
 }
 
 // wasShared reports whether a former guess had one shared cell for a variable that is split now.
-func (lay *Layout) wasShared(variable string) bool {
+func (lay *Topology) wasShared(variable string) bool {
 	if !lay.IsPerProcess[variable] {
 		return false
 	}

@@ -49,8 +49,8 @@ func collectNameEvidence(t *trace.Trace) nameEvidence {
 	return e
 }
 
-// guessProcesses sets the processes of a layout for which the reader has chosen none.
-func (lay *Layout) guessProcesses() {
+// guessProcesses sets the processes of a topology for which the reader has chosen none.
+func (lay *Topology) guessProcesses() {
 	t := lay.Trace
 	e := collectNameEvidence(lay.Trace)
 	candidates := findProcessCandidates(t, e)

@@ -33,7 +33,7 @@ func changingCandidates(t *trace.Trace, e nameEvidence) []*processCandidate {
 
 // considerChangingKeys completes a guess that has only looked at stable keys. If that found no processes, the members
 // of a changing cluster become the processes. Other plausible keys are only offered.
-func (lay *Layout) considerChangingKeys(e nameEvidence) {
+func (lay *Topology) considerChangingKeys(e nameEvidence) {
 	lay.mayJoin = map[string]bool{}
 	for _, candidate := range changingCandidates(lay.Trace, e) {
 		variable := candidate.variables[0].Name
@@ -59,7 +59,7 @@ func (c *processCandidate) acts(e nameEvidence) bool {
 }
 
 // chooseKeysOf makes the keys of a variable the processes, as the reader has asked.
-func (lay *Layout) chooseKeysOf(variable string) {
+func (lay *Topology) chooseKeysOf(variable string) {
 	i := slices.IndexFunc(lay.Trace.States[0].Vars, func(v trace.Var) bool { return v.Name == variable })
 	if lay.Trace.Keys[i] == nil {
 		lay.Trace = withChangingKeys(lay.Trace)

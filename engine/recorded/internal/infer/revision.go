@@ -9,7 +9,7 @@ import (
 
 // legacyProcessSet returns the processes that the keys of cells had in revisions 1 and 2. They are the result of
 // [StableProcessSet], unless that mistakes slot or round numbers for processes.
-func (lay *Layout) legacyProcessSet(t *trace.Trace, chosen string) ProcessSet {
+func (lay *Topology) legacyProcessSet(t *trace.Trace, chosen string) ProcessSet {
 	l := StableProcessSet(t, chosen)
 	switch {
 	case chosen != "" || !lay.indexes[l.keyVariable]:
@@ -22,7 +22,7 @@ func (lay *Layout) legacyProcessSet(t *trace.Trace, chosen string) ProcessSet {
 
 // needsLegacyCellAlias reports whether a variable was a single shared cell in an earlier revision, but is not now.
 // The old cell was a correct reading of the file, so its key keeps working as an alias.
-func (lay *Layout) needsLegacyCellAlias(v trace.Var) bool {
+func (lay *Topology) needsLegacyCellAlias(v trace.Var) bool {
 	wasOneCell := !lay.legacyProcesses.IsPerProcess[v.Name]
 	isSplit := lay.IsPerProcess[v.Name] || lay.Wrappers[v.Name] != nil
 	if wasOneCell && (isSplit || trace.IsSVGFragment(v.Value)) {
@@ -33,18 +33,18 @@ func (lay *Layout) needsLegacyCellAlias(v trace.Var) bool {
 
 // wasSharedInRevision3 reports whether a variable, or a field of a wrapper, was one shared cell in
 // revision 3.
-func (lay *Layout) wasSharedInRevision3(v trace.Var) bool {
+func (lay *Topology) wasSharedInRevision3(v trace.Var) bool {
 	isPromoted := func(name string) bool { return lay.promoted[name] }
 	return len(lay.promoted) > 0 && lay.IsPerProcess[v.Name] && slices.ContainsFunc(v.Value.Parts(), isPromoted)
 }
 
 // wasSharedField reports whether a field of a wrapper was a single shared cell in an earlier revision, but is not now.
-func (lay *Layout) wasSharedField(field trace.Var) bool {
+func (lay *Topology) wasSharedField(field trace.Var) bool {
 	return lay.wasSharedInRevision3(field) || lay.wasShared(field.Name)
 }
 
 // CellRevision returns the revision of the cells of the trace.
-func (lay *Layout) CellRevision() int {
+func (lay *Topology) CellRevision() int {
 	t := lay.Original
 	hasMoved := func(v trace.Var) bool {
 		return lay.needsLegacyCellAlias(v) || lay.legacyProcesses.IsPerProcess[v.Name] && !lay.IsPerProcess[v.Name]
@@ -70,7 +70,7 @@ func (lay *Layout) CellRevision() int {
 
 // EachFormerCell calls add with each cell of a variable that an earlier revision had and this one lacks. These are
 // whole variables that are split now, and the parts of variables that are shared now. v is as the file has it.
-func (lay *Layout) EachFormerCell(v trace.Var, add func(process, variable string, v value.Value)) {
+func (lay *Topology) EachFormerCell(v trace.Var, add func(process, variable string, v value.Value)) {
 	if lay.needsLegacyCellAlias(v) || lay.wasShared(v.Name) {
 		add(NoProcess, v.Name, v.Value)
 	}
@@ -87,7 +87,7 @@ func (lay *Layout) EachFormerCell(v trace.Var, add func(process, variable string
 }
 
 // FormerOwners returns the processes to which earlier guesses gave a part of a variable.
-func (lay *Layout) FormerOwners(variable string) (names []string) {
+func (lay *Topology) FormerOwners(variable string) (names []string) {
 	for _, former := range lay.formerGuesses {
 		if former.IsPerProcess[variable] {
 			names = append(names, former.Names...)

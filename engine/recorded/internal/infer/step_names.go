@@ -137,7 +137,7 @@ type NameSources []*NameSource
 
 // FindNameSources returns the variables that could name the steps, the likeliest first. It returns
 // nil for a trace whose steps have names of their own.
-func (lay *Layout) FindNameSources() NameSources {
+func (lay *Topology) FindNameSources() NameSources {
 	t := lay.Trace
 	if HasOwnStepNames(t) {
 		return nil
@@ -173,7 +173,7 @@ func HasOwnStepNames(t *trace.Trace) bool {
 
 // FindNamingField returns a field such as action_taken that names the steps, or nil. Only pages use it, because
 // the labels in JSON must stay as they are.
-func (lay *Layout) FindNamingField() *NameSource {
+func (lay *Topology) FindNamingField() *NameSource {
 	if HasOwnStepNames(lay.Trace) {
 		return nil
 	}

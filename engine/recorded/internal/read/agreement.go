@@ -13,7 +13,7 @@ import (
 
 // addTraces adds the traces of a file. A second file must have the same run as the first. Of the two, the file that
 // names the violation is kept.
-func (c *fileCollection) addTraces(ctx context.Context, name string, traces []*Run) error {
+func (c *fileCollection) addTraces(ctx context.Context, name string, traces []*ParsedTrace) error {
 	if c.traces == nil {
 		c.traces = traces
 		c.name = name
@@ -56,7 +56,7 @@ func (c *fileCollection) addTraces(ctx context.Context, name string, traces []*R
 
 // describeShapeDifference returns a clause on how two traces differ in their length, their end or
 // their variables, or "" if they do not.
-func (r *Run) describeShapeDifference(other *Run) string {
+func (r *ParsedTrace) describeShapeDifference(other *ParsedTrace) string {
 	isCommon := func(v trace.Var) bool {
 		return slices.ContainsFunc(other.States[0].Vars, func(o trace.Var) bool { return o.Name == v.Name })
 	}
@@ -73,7 +73,7 @@ func (r *Run) describeShapeDifference(other *Run) string {
 
 // describeValueDifference returns a clause on the first place at which two traces of the same shape
 // differ, or "" if there is none.
-func (r *Run) describeValueDifference(ctx context.Context, other *Run) string {
+func (r *ParsedTrace) describeValueDifference(ctx context.Context, other *ParsedTrace) string {
 	if r.Loop != other.Loop {
 		return "they loop back to different states"
 	}

@@ -13,7 +13,7 @@ var loopEncodings = []struct{ flag, copies string }{{"__InLoop", "__saved_"}, {"
 
 // findApalacheLoop hides the variables that Apalache has added, and closes the loop that they
 // describe if the last state equals the saved one.
-func (r *Run) findApalacheLoop() {
+func (r *ParsedTrace) findApalacheLoop() {
 	last := r.States[len(r.States)-1]
 	for _, encoding := range loopEncodings {
 		isFlag := func(v trace.Var) bool { return v.Name == encoding.flag }
@@ -35,7 +35,7 @@ func (r *Run) findApalacheLoop() {
 	}
 }
 
-func (r *Run) markHelperVariable(name string) {
+func (r *ParsedTrace) markHelperVariable(name string) {
 	if r.HelperVars == nil {
 		r.HelperVars = map[string]bool{}
 	}
@@ -44,7 +44,7 @@ func (r *Run) markHelperVariable(name string) {
 
 // turnLastStateIntoLoop turns the last state, which repeats the one at position start, into the
 // step back.
-func (r *Run) turnLastStateIntoLoop(start int) {
+func (r *ParsedTrace) turnLastStateIntoLoop(start int) {
 	last := len(r.States) - 1
 	r.Ends = trace.Looping
 	r.Loop = start
@@ -53,7 +53,7 @@ func (r *Run) turnLastStateIntoLoop(start int) {
 }
 
 // sameValues reports whether two states agree in the variables of the model, in any order.
-func (r *Run) sameValues(a, b trace.State) bool {
+func (r *ParsedTrace) sameValues(a, b trace.State) bool {
 	position := make(map[string]int, len(b.Vars))
 	for i, v := range b.Vars {
 		position[v.Name] = i

@@ -33,10 +33,10 @@ type fileCollection struct {
 
 	texts    Specs
 	graphs   []GraphFile
-	logs     []logFile // collected here, and then read as one run
-	traces   []*Run    // the traces of one file, or the single trace of all logs
-	name     string    // of that file
-	searches []*Search // of outputs without a trace
+	logs     []logFile      // collected here, and then read as one run
+	traces   []*ParsedTrace // the traces of one file, or the single trace of all logs
+	name     string         // of that file
+	searches []*Search      // of outputs without a trace
 	warnings []string
 
 	modulesWithRuns []moduleWithRun // those that have not been read as the trace
@@ -180,7 +180,7 @@ func (c *fileCollection) addLogs(ctx context.Context) error {
 	case 1:
 		return c.addTraceFile(ctx, c.logs[0].name, c.newSource(c.logs[0].name, c.logs[0].document), programLog)
 	}
-	var names faultList
+	var names problemList
 	for _, f := range slices.SortedFunc(slices.Values(c.logs), func(a, b logFile) int { return strings.Compare(a.name, b.name) }) {
 		names.addName(cmp.Or(f.name, "a log"))
 	}
@@ -193,7 +193,7 @@ func (c *fileCollection) addLogs(ctx context.Context) error {
 	}
 	c.logs = nil
 	c.mergesLogs = true
-	return c.addTraces(ctx, names.formatList(), []*Run{t})
+	return c.addTraces(ctx, names.formatList(), []*ParsedTrace{t})
 }
 
 // prefixWithFileName puts the name of a file before an error, if there are several files.

@@ -133,7 +133,7 @@ func keepIfAny(all []config, fits func(config) bool) []config {
 
 // DescribeUnclearConfig returns a notice if the .cfg files give the violated property different definitions, or nil.
 // t may be nil.
-func (s Specs) DescribeUnclearConfig(t *Run) []string {
+func (s Specs) DescribeUnclearConfig(t *ParsedTrace) []string {
 	if len(s.configs) < 2 || t == nil || t.Finding.Property == "" || !s.followProperties(t).isUnclear {
 		return nil
 	}

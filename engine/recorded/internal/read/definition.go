@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine/recorded/internal/trace"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 )
 
 // maxOperators limits how many definitions are followed to find the variables that a property reads.
@@ -38,7 +38,7 @@ var (
 
 // DefinitionOfProperty returns the definition of the property that a trace violates, or nil if the
 // specifications lack it, or the .cfg files disagree about it. If the trace violates several, it has the text of each.
-func (s Specs) DefinitionOfProperty(t *Run) *recording.Definition {
+func (s Specs) DefinitionOfProperty(t *ParsedTrace) *traceinfo.Definition {
 	if t == nil || t.Finding.Property == "" || !t.HasViolation() {
 		return nil
 	}
@@ -57,7 +57,7 @@ func (s Specs) DefinitionOfProperty(t *Run) *recording.Definition {
 			used = slices.Delete(used, i, i+1)
 		}
 	}
-	d := &recording.Definition{Name: strings.Join(names, ", "), Text: strings.Join(texts, "\n"), Variables: w.variables}
+	d := &traceinfo.Definition{Name: strings.Join(names, ", "), Text: strings.Join(texts, "\n"), Variables: w.variables}
 	for _, o := range used {
 		d.Operators = append(d.Operators, o.text)
 	}
@@ -67,21 +67,21 @@ func (s Specs) DefinitionOfProperty(t *Run) *recording.Definition {
 
 // FormulaAsDefinition returns the formula that violates the invariant if it is too long for a headline, or nil. The
 // definition has no name.
-func (r *Run) FormulaAsDefinition() *recording.Definition {
+func (r *ParsedTrace) FormulaAsDefinition() *traceinfo.Definition {
 	const maxInHeadline, maxShown = 80, 4000
 	if len(r.formula) <= maxInHeadline {
 		return nil
 	}
-	return &recording.Definition{Text: trace.ShortenText(strings.TrimSpace(r.formula), maxShown), Variables: r.formulaVariables()}
+	return &traceinfo.Definition{Text: trace.ShortenText(strings.TrimSpace(r.formula), maxShown), Variables: r.formulaVariables()}
 }
 
 // WholeFormula returns the formula that violates the invariant, however long it is. Its text is empty if the file has none.
-func (r *Run) WholeFormula() *recording.Definition {
-	return &recording.Definition{Text: r.formula, Variables: r.formulaVariables()}
+func (r *ParsedTrace) WholeFormula() *traceinfo.Definition {
+	return &traceinfo.Definition{Text: r.formula, Variables: r.formulaVariables()}
 }
 
 // formulaVariables returns the variables in the formula that violates the invariant, in their order.
-func (r *Run) formulaVariables() []string {
+func (r *ParsedTrace) formulaVariables() []string {
 	isVariable := map[string]bool{}
 	for _, v := range r.States[0].Vars {
 		isVariable[v.Name] = true

@@ -2,7 +2,7 @@
 // lines that it uses into a [ledger], which names all others in warnings.
 //
 // [Files] is the entry point. It recognizes each file by its content, works out the ID, and hands over an [Input]: each
-// [Run] with its verdict, the state graphs, and the [Specs] beside them. [FirstRun] reads a single file. [Known],
+// [ParsedTrace] with its verdict, the state graphs, and the [Specs] beside them. [FirstRun] reads a single file. [Known],
 // [Hash] and [EstimateMemory] look at files without parsing them, and [LargeFile] reads a graph that is too large to
 // be kept.
 //

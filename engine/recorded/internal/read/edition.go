@@ -54,7 +54,7 @@ func (c *fileCollection) marker() string {
 // wasMisread reports whether release 0.21 may have given the files other steps.
 func (c *fileCollection) wasMisread() bool {
 	dropsEdges := c.edition < allEdgesEdition && slices.ContainsFunc(c.graphs, func(g GraphFile) bool { return g.Graph.Refused > 0 })
-	return dropsEdges || slices.ContainsFunc(c.traces, func(t *Run) bool { return t.wasMisread })
+	return dropsEdges || slices.ContainsFunc(c.traces, func(t *ParsedTrace) bool { return t.wasMisread })
 }
 
 // prefixOf023 matches the prefixes in which release 0.23 found the words that a tool has marked.
@@ -80,7 +80,7 @@ func (c *fileCollection) earlierMarkers(ctx context.Context, files []File) []str
 	if len(c.traces) > 0 {
 		t := c.traces[0]
 		all = append(all, t.unsortedReading, t.reading)
-		if c.hasExampleName() && slices.ContainsFunc(c.traces, (*Run).lacksVerdict) {
+		if c.hasExampleName() && slices.ContainsFunc(c.traces, (*ParsedTrace).lacksVerdict) {
 			all = append(all, exampleMarker)
 		}
 		if t.Log && t.wasMisread || t.isRegrouped {

@@ -51,7 +51,7 @@ func hasField(v value.Value, name string, depth int) bool {
 
 // setEndFields stores the sender and receiver fields that the user has named. It returns an error if the trace is
 // not a log, and none of its records has such a field.
-func (r *Run) setEndFields(f Fields) error {
+func (r *ParsedTrace) setEndFields(f Fields) error {
 	r.NamedEnds = f.endFields()
 	for _, given := range []struct{ flag, name string }{{"sender", f.Sender}, {"receiver", f.Receiver}} {
 		has := func(s trace.State) bool {

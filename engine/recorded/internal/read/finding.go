@@ -10,7 +10,7 @@ import (
 )
 
 // Sentence returns the finding as a headline. Steps count from 0, the first state.
-func (r *Run) Sentence() string {
+func (r *ParsedTrace) Sentence() string {
 	step := len(r.States) - 1 + r.StepsAhead
 	steps := sentences.Count(r.StepCount()+r.StepsAhead, "step", "steps")
 	switch f := r.Finding; {
@@ -39,26 +39,26 @@ func (r *Run) Sentence() string {
 }
 
 // ViolatesAction reports whether the last step violates an action property.
-func (r *Run) ViolatesAction() bool {
+func (r *ParsedTrace) ViolatesAction() bool {
 	return r.isOfAction && !r.IsCut && r.Ends == trace.Stopped && r.StepCount() > 0
 }
 
 // PropertyName returns the name of the violated property, or "" if the file has none.
-func (r *Run) PropertyName() string {
+func (r *ParsedTrace) PropertyName() string {
 	if strings.HasPrefix(r.Finding.Property, "line ") { // TLC gives the place of a property that has no name
 		return ""
 	}
 	return r.Finding.Property
 }
 
-func (r *Run) unnamedActionProperty() string {
+func (r *ParsedTrace) unnamedActionProperty() string {
 	if r.Finding.Property == "" {
 		return "an action property"
 	}
 	return "the action property at " + r.Finding.Property
 }
 
-func (r *Run) invariantViolationSentence(step int) string {
+func (r *ParsedTrace) invariantViolationSentence(step int) string {
 	when := fmt.Sprintf("in step %d", step)
 	switch {
 	case step == 0 && r.LacksBeginning:
@@ -73,7 +73,7 @@ func (r *Run) invariantViolationSentence(step int) string {
 }
 
 // InvariantName returns the subject of a sentence about the violated invariant: "Invariant Safe", or "An invariant".
-func (r *Run) InvariantName() string {
+func (r *ParsedTrace) InvariantName() string {
 	if r.Finding.Property == "" {
 		return "An invariant"
 	}
@@ -82,7 +82,7 @@ func (r *Run) InvariantName() string {
 
 // truncatedTraceSentence returns a sentence on the finding of a truncated trace, without blaming
 // its last step.
-func (r *Run) truncatedTraceSentence() string {
+func (r *ParsedTrace) truncatedTraceSentence() string {
 	switch r.Finding.Kind {
 	case Invariant:
 		return r.InvariantName() + " is violated there or later."
@@ -100,7 +100,7 @@ func (r *Run) truncatedTraceSentence() string {
 }
 
 // endSentence says how a run ends, or goes on forever.
-func (r *Run) endSentence() string {
+func (r *ParsedTrace) endSentence() string {
 	last := len(r.States) - 1 + r.StepsAhead
 	switch {
 	case r.Ends == trace.Looping && r.Loop+r.StepsAhead == last:
@@ -113,7 +113,7 @@ func (r *Run) endSentence() string {
 	return fmt.Sprintf("The run ends in step %d.", last)
 }
 
-func (r *Run) temporalViolationSentence() string {
+func (r *ParsedTrace) temporalViolationSentence() string {
 	if r.Finding.Property == "" {
 		return "That violates a temporal property."
 	}
@@ -122,13 +122,13 @@ func (r *Run) temporalViolationSentence() string {
 
 // FailsAt reports whether a state is the one that violates the property. A loop has no such state, and a file that is
 // cut may lack it.
-func (r *Run) FailsAt(state int) bool {
+func (r *ParsedTrace) FailsAt(state int) bool {
 	endsAtViolation := r.HasViolation() && r.Ends != trace.Looping && !r.IsCut
 	return endsAtViolation && state == len(r.States)-1
 }
 
 // PropertyTitle returns the name of the violated property, or a description if the file does not name it.
-func (r *Run) PropertyTitle() string {
+func (r *ParsedTrace) PropertyTitle() string {
 	switch {
 	case r.Finding.Property != "":
 		return r.Finding.Property

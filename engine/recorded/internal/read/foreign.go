@@ -16,7 +16,7 @@ var (
 // newUnsupportedFormat returns a format that recognizes a file, and refuses to read it with the
 // given reason.
 func newUnsupportedFormat(is func(string) bool, reason string) *format {
-	return &format{is: is, read: func(context.Context, source) ([]*Run, error) { return nil, errors.New(reason) }}
+	return &format{is: is, read: func(context.Context, source) ([]*ParsedTrace, error) { return nil, errors.New(reason) }}
 }
 
 var (

@@ -16,7 +16,7 @@ type format struct {
 	is func(text string) bool
 	// read returns at least one trace, or an error. The states need not have the same variables. It enters the lines
 	// that it uses into in.lines.
-	read func(ctx context.Context, in source) ([]*Run, error)
+	read func(ctx context.Context, in source) ([]*ParsedTrace, error)
 	// isChatter recognizes the other lines that the tool writes. It may be nil.
 	isChatter func(line string) bool
 }
@@ -42,7 +42,7 @@ func detectFormat(text string) *format {
 
 // FirstRun reads the first trace in a file of any known kind. The error is one sentence that says what
 // the file is and what to do.
-func FirstRun(ctx context.Context, content []byte) (*Run, error) {
+func FirstRun(ctx context.Context, content []byte) (*ParsedTrace, error) {
 	d, err := cleanContent(ctx, content)
 	if err != nil {
 		return nil, err
@@ -56,7 +56,7 @@ func FirstRun(ctx context.Context, content []byte) (*Run, error) {
 }
 
 // readTraces returns the traces of a source s a format, which may be nil.
-func (s source) readTraces(ctx context.Context, f *format) ([]*Run, error) {
+func (s source) readTraces(ctx context.Context, f *format) ([]*ParsedTrace, error) {
 	switch {
 	case strings.TrimSpace(s.text) == "":
 		return nil, errors.New("this file is empty: save the output of the checker into it, and open it again")
@@ -79,8 +79,8 @@ func (s source) readTraces(ctx context.Context, f *format) ([]*Run, error) {
 	}
 	leftOutLines := s.leftOut("the trace", f)
 	o := s.readOptions
-	var kept []*Run
-	var leftOut faultList
+	var kept []*ParsedTrace
+	var leftOut problemList
 	for i, t := range traces {
 		if t.Journal == nil { // a log shares the values of its states
 			if err := o.reserveMemoryForValues(t.countMissingValues(o)); err != nil {
@@ -118,7 +118,7 @@ func Known(content []byte) bool {
 
 // fillMissingVariables gives every state the same variables in the same order, and returns the
 // trace. It fails for a trace that is empty or too large.
-func (r *Run) fillMissingVariables(o readOptions) (*Run, error) {
+func (r *ParsedTrace) fillMissingVariables(o readOptions) (*ParsedTrace, error) {
 	if len(r.States) == 0 {
 		return nil, fmt.Errorf("this file of %s has no states: let the checker print the whole trace", r.Tool)
 	}

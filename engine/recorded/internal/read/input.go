@@ -12,8 +12,8 @@ type Input struct {
 	Hash     string // identifies the files and how they were read
 	IsReread bool   // the hash is that of an earlier reading, which may have had other steps
 
-	Runs     []*Run // the runs of one file, or the single run of all logs
-	FileName string // of that file
+	Runs     []*ParsedTrace // the runs of one file, or the single run of all logs
+	FileName string         // of that file
 
 	Graphs         []GraphFile // versions of one model
 	HasLargeGraphs bool        // a graph is too large to be kept

@@ -48,7 +48,7 @@ type scopedOperator struct {
 }
 
 // followProperties follows the properties that a trace violates. It finds nothing if no module defines any of them.
-func (s Specs) followProperties(t *Run) *nameWalk {
+func (s Specs) followProperties(t *ParsedTrace) *nameWalk {
 	names := propertySeparator.Split(t.Finding.Property, maxOperators)
 	w := &nameWalk{sources: s, state: t.States[0].Vars, operators: map[string]map[string]operator{}, configs: s.configsChecking(names[0])}
 	module := w.newScope(t.Module, nil)

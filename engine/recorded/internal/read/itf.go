@@ -49,13 +49,13 @@ func itfWriter(meta value.Value) string {
 	return "another tool"
 }
 
-func readITF(document value.Value) (*Run, error) {
+func readITF(document value.Value) (*ParsedTrace, error) {
 	meta := trace.NestedField(document, "#meta")
 	finding, hasStatus := itfFindings[trace.NestedField(meta, "status").Text]
 	if !hasStatus {
 		finding.Kind = Unjudged
 	}
-	t := &Run{
+	t := &ParsedTrace{
 		Trace:       trace.Trace{Loop: -1},
 		Tool:        itfWriter(meta),
 		Module:      moduleNameOfPath(trace.NestedField(meta, "source").Text),
@@ -112,8 +112,8 @@ func readITFTypes(meta value.Value) map[string]string {
 }
 
 // warnOfMissingIndexes warns if the states' own indexes show that some are missing.
-func (r *Run) warnOfMissingIndexes(states []value.Value) {
-	indexed := Run{Trace: trace.Trace{States: make([]trace.State, len(states))}}
+func (r *ParsedTrace) warnOfMissingIndexes(states []value.Value) {
+	indexed := ParsedTrace{Trace: trace.Trace{States: make([]trace.State, len(states))}}
 	for i, s := range states {
 		n, err := strconv.Atoi(trace.NestedField(s, "#meta", "index").Text)
 		if err != nil {
@@ -170,7 +170,7 @@ const (
 
 // addRecordedStates adds a state for each record of Quint or Apalache. params name the constants,
 // which only the first record needs to have.
-func (r *Run) addRecordedStates(records, params []value.Value) {
+func (r *ParsedTrace) addRecordedStates(records, params []value.Value) {
 	names := shortVariableNames(records)
 	isParam := map[string]bool{}
 	for _, p := range params {
@@ -194,7 +194,7 @@ func (r *Run) addRecordedStates(records, params []value.Value) {
 	}
 }
 
-func (r *Run) recordedState(n int, record value.Value, names map[string]string) trace.State {
+func (r *ParsedTrace) recordedState(n int, record value.Value, names map[string]string) trace.State {
 	s := trace.State{Number: n}
 	var late []trace.Var // these go last, because the keys of settings contain the positions of the others
 	r.toolVars = append(r.toolVars, nil)

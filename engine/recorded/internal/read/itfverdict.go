@@ -31,7 +31,7 @@ var (
 )
 
 // lacksVerdict reports whether a trace is in ITF, and its content says nothing about a property.
-func (r *Run) lacksVerdict() bool { return r.lacksStatus && r.Finding.Kind != Property }
+func (r *ParsedTrace) lacksVerdict() bool { return r.lacksStatus && r.Finding.Kind != Property }
 
 func (c *fileCollection) hasExampleName() bool {
 	name := strings.ToLower(path.Base(c.name))
@@ -75,7 +75,7 @@ func (c *fileCollection) keepStoredVerdict(marker string) (found bool) {
 	return found
 }
 
-func (r *Run) setVerdictOfMarker(marker string) {
+func (r *ParsedTrace) setVerdictOfMarker(marker string) {
 	r.Finding.Kind = Unjudged
 	r.Note = ""
 	r.MayViolate = marker == uncertainMarker

@@ -60,10 +60,10 @@ func topLevelFields(text string) map[string]string {
 var errOtherJSON = errors.New("it is JSON of another kind, which opens only as a file of its own")
 
 // newJSONFormat returns a format whose traces are JSON objects. A file may have several.
-func newJSONFormat(name string, is func(fields map[string]string) bool, read func(value.Value) (*Run, error)) *format {
+func newJSONFormat(name string, is func(fields map[string]string) bool, read func(value.Value) (*ParsedTrace, error)) *format {
 	isFormat := func(text string) bool { return is(topLevelFields(text)) }
-	return &format{is: isFormat, read: func(ctx context.Context, in source) ([]*Run, error) {
-		var traces []*Run
+	return &format{is: isFormat, read: func(ctx context.Context, in source) ([]*ParsedTrace, error) {
+		var traces []*ParsedTrace
 		for rest := in.text; objectLine.occursIn(rest); {
 			rest = rest[objectLine.index(rest):]
 			document, after, err := cutJSON(ctx, rest)
@@ -71,7 +71,7 @@ func newJSONFormat(name string, is func(fields map[string]string) bool, read fun
 				in.leaveOutRest(rest, traces, errOtherJSON)
 				break
 			}
-			var t *Run
+			var t *ParsedTrace
 			if err == nil { // each state of ITF gets the constants
 				constants := len(trace.NestedField(document, "params").Items)
 				states := len(trace.NestedField(document, "states").Items)

@@ -129,7 +129,7 @@ func (r *lineRanges) add(number int, follows bool) {
 
 // notice returns a notice such as "9 lines are left out (lines 1, 2 and 7 to 13): REASON.", or nil if there is no line.
 func (r *lineRanges) notice(reason string) []string {
-	list := faultList{count: r.count}
+	list := problemList{count: r.count}
 	for _, each := range r.ranges {
 		switch each.count {
 		case 1:
@@ -163,7 +163,7 @@ func (s source) leftOut(subject string, f *format) []string {
 }
 
 // leaveOutRest warns the readers of each trace that a suffix of the text cannot be read.
-func (s source) leaveOutRest(rest string, traces []*Run, reason error) {
+func (s source) leaveOutRest(rest string, traces []*ParsedTrace, reason error) {
 	line := s.lines.lineAt(len(s.text) - len(rest))
 	for _, t := range traces {
 		t.warn(fmt.Sprintf("The text from line %d on is left out: %v.", line, reason))

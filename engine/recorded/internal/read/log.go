@@ -19,10 +19,10 @@ const (
 )
 
 // readLogs reads logs as one run. It guesses the fields that are not given.
-func readLogs(ctx context.Context, files []logFile, o readOptions) (*Run, error) {
+func readLogs(ctx context.Context, files []logFile, o readOptions) (*ParsedTrace, error) {
 	r := &logReader{
 		readOptions: o,
-		trace:       &Run{Trace: trace.Trace{Loop: -1, Log: true}, Tool: "your program"},
+		trace:       &ParsedTrace{Trace: trace.Trace{Loop: -1, Log: true}, Tool: "your program"},
 		positions:   map[string]int{},
 		paths:       map[string]string{},
 	}
@@ -70,7 +70,7 @@ type logReader struct {
 	hasWholeStates bool // the user has chosen no field for the process
 
 	layout    logLayout
-	trace     *Run
+	trace     *ParsedTrace
 	names     []value.Value     // the names of the processes
 	positions map[string]int    // the position of each name in names
 	paths     map[string]string // of variables, by name; empty: several fields have the name
@@ -205,7 +205,7 @@ func (r *logReader) writeLineFields(l logLine, rest []field) {
 }
 
 // finishLog checks the size of a log that has been read, and fills in its first state.
-func (r *Run) finishLog(o readOptions) (*Run, error) {
+func (r *ParsedTrace) finishLog(o readOptions) (*ParsedTrace, error) {
 	j := r.Journal
 	if err := o.checkSize(1, len(j.Fields)); err != nil {
 		return nil, err
@@ -220,7 +220,7 @@ func (r *Run) finishLog(o readOptions) (*Run, error) {
 }
 
 // expandLogStates gives every state of a log its variables, as the callers of [FirstRun] expect.
-func (r *Run) expandLogStates(o readOptions) (*Run, error) {
+func (r *ParsedTrace) expandLogStates(o readOptions) (*ParsedTrace, error) {
 	j := r.Journal
 	if j == nil {
 		return r, nil

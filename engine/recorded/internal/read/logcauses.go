@@ -62,7 +62,7 @@ func clockOfLine(j *trace.Journal, state int) (found lineClock) {
 }
 
 // CauseFinder returns the function for [engine.Scenario.Causes], or nil if the run is not a log.
-func (r *Run) CauseFinder() func(step int) ([]int, bool) {
+func (r *ParsedTrace) CauseFinder() func(step int) ([]int, bool) {
 	j := r.Journal
 	if j == nil {
 		return nil

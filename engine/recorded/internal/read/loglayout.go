@@ -63,7 +63,7 @@ func fieldText(l logLine, path string) string {
 // others.
 func (layout logLayout) keepEventLines(lines []logLine) (kept []logLine, warnings []string) {
 	kept = make([]logLine, 0, len(lines))
-	var noProcess, noEvent faultList
+	var noProcess, noEvent problemList
 	for _, l := range lines {
 		f := layout.fieldsForLine(l)
 		_, hasProcess := lookupPath(l.object, f.Process)

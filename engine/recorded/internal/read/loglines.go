@@ -16,10 +16,10 @@ import (
 
 // programLog is the log of somebody's own program. Each JSON object is an event of a process,
 // with the values that the process has then.
-var programLog = &format{is: isLog, read: func(ctx context.Context, in source) ([]*Run, error) {
+var programLog = &format{is: isLog, read: func(ctx context.Context, in source) ([]*ParsedTrace, error) {
 	in.lines.useBetween(in.text, "") // readLogs keeps a ledger for each of its files
 	t, err := readLogs(ctx, []logFile{{document: in.document}}, in.readOptions)
-	return []*Run{t}, err
+	return []*ParsedTrace{t}, err
 }}
 
 // isLog reports whether a text has at least two JSON objects, or one that looks like an event. A run that
@@ -63,7 +63,7 @@ type logLine struct {
 }
 
 // addLine adds the position of an object, with its file if there are several.
-func (f *faultList) addLine(l logLine) {
+func (f *problemList) addLine(l logLine) {
 	switch {
 	case l.file.name != "" && l.entry > 0:
 		f.addName(fmt.Sprintf("%d (entry %d) of %s", l.number, l.entry, l.file.name))
@@ -82,12 +82,12 @@ type logScan struct {
 	lines    []logLine
 	broken   []int // lines that begin an object which cannot be read
 	deep     []int // lines whose object is nested too deeply
-	repaired faultList
+	repaired problemList
 	tooDeep  bool // so is the first object
 
-	streamFrom int       // the line from which on the text is read as a stream of values, or 0
-	other      faultList // the values of that stream that are no objects
-	ending     string    // a warning about a stream that cannot be read to its end
+	streamFrom int         // the line from which on the text is read as a stream of values, or 0
+	other      problemList // the values of that stream that are no objects
+	ending     string      // a warning about a stream that cannot be read to its end
 }
 
 // warnings returns the warnings about the text that was scanned.
@@ -240,7 +240,7 @@ func (s *logScan) decodeStream(ctx context.Context, text string, number, limit i
 	counted := 0
 	inArray := false
 	var starts []int // the line of each value
-	var others faultList
+	var others problemList
 	defer func() { s.chooseNumbering(starts, others) }()
 	for len(s.lines) < limit {
 		next := len(text) - len(strings.TrimLeft(text[d.InputOffset():], ", \t\r\n"))
@@ -275,7 +275,7 @@ func (s *logScan) decodeStream(ctx context.Context, text string, number, limit i
 // chooseNumbering decides whether warnings locate a value by its line, or by its position among the values.
 // Positions are used only if some values begin on the same line. starts has the line of each value, and others has
 // the positions of the values that are not objects.
-func (s *logScan) chooseNumbering(starts []int, others faultList) {
+func (s *logScan) chooseNumbering(starts []int, others problemList) {
 	if len(slices.Compact(starts)) == len(starts) {
 		for i := range s.lines {
 			s.lines[i].entry = 0

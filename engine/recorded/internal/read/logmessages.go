@@ -51,7 +51,7 @@ func (m *loggedMessage) pairID() string {
 }
 
 // LoggedTransits returns the messages in the line of a log that leads to a state.
-func (r *Run) LoggedTransits(state int) []engine.Transit {
+func (r *ParsedTrace) LoggedTransits(state int) []engine.Transit {
 	phases := [...]engine.Phase{logsSending: engine.Sent, logsReceipt: engine.Received, logsLoss: engine.Lost, logsDelivery: engine.Delivered}
 	var all []engine.Transit
 	for _, m := range r.messages[state] {

@@ -199,7 +199,7 @@ func (o *logOrder) sortLines(ctx context.Context, isForced bool) (order []int, w
 
 // mergeStreams merges the streams by repeatedly taking the earliest of their next lines. A line that receives a
 // message waits for the line that sends it. held lists the lines that had to wait although their stamp is earlier.
-func (o *logOrder) mergeStreams(ctx context.Context) (order []int, held faultList, err error) {
+func (o *logOrder) mergeStreams(ctx context.Context) (order []int, held problemList, err error) {
 	compare := func(a, b int) int {
 		if o.clock == nil {
 			return 0
@@ -275,7 +275,7 @@ func (o *logOrder) checkOneRun() error {
 }
 
 func (o *logOrder) clockGoesBackWarning(back []int) string {
-	var places faultList
+	var places problemList
 	for _, n := range back {
 		places.addLine(o.lines[n])
 	}

@@ -30,7 +30,7 @@ func pairMessages(lines []logLine) []string {
 		m.sending = nil
 		p.addMessage(m)
 	}
-	var early faultList
+	var early problemList
 	for m := range eachMessage(lines) {
 		if m.sending != nil || m.role == logsSending {
 			continue

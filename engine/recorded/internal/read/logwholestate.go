@@ -9,7 +9,7 @@ import (
 )
 
 // WithWholeStates returns a log in which each line sets the values of the whole system, not those of its process.
-func (r *Run) WithWholeStates() *Run {
+func (r *ParsedTrace) WithWholeStates() *ParsedTrace {
 	whole := *r
 	whole.Journal = r.Journal.WithoutProcesses()
 	whole.States = slices.Clone(r.States)
@@ -20,7 +20,7 @@ func (r *Run) WithWholeStates() *Run {
 
 // suggestWholeStates warns if the lines of one process have the current values of others. Their changes would be
 // credited to the wrong process.
-func (r *Run) suggestWholeStates() {
+func (r *ParsedTrace) suggestWholeStates() {
 	const linesSampled = 2000
 	j := r.Journal
 	if len(j.Processes) < 2 {

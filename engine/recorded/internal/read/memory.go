@@ -136,7 +136,7 @@ func (o readOptions) reserveMemoryForValues(values int) error {
 
 // countMissingValues returns how many values must be filled in to give every state every variable.
 // It returns 0 for a trace that checkSize refuses anyway.
-func (r *Run) countMissingValues(o readOptions) int {
+func (r *ParsedTrace) countMissingValues(o readOptions) int {
 	names := map[string]bool{}
 	given := 0
 	for _, s := range r.States {

@@ -20,8 +20,8 @@ var quintState = newLineMarker("[State ", `\[State \d{1,9}\]\s*(?:$|\{)`)
 // quintRunSeparator matches a line that Quint prints only before or after a whole trace.
 var quintRunSeparator = regexp.MustCompile(`(?m)^[ \t]*(?:\[(?:ok|violation|failure)\]|error:|An example execution)`)
 
-func readQuintConsole(ctx context.Context, in source) ([]*Run, error) {
-	var traces []*Run
+func readQuintConsole(ctx context.Context, in source) ([]*ParsedTrace, error) {
+	var traces []*ParsedTrace
 	for rest := in.text; quintState.occursIn(rest) && ctx.Err() == nil; {
 		rest = rest[quintState.index(rest):]
 		t, after, err := in.cutQuintTrace(ctx, rest)
@@ -40,10 +40,10 @@ func readQuintConsole(ctx context.Context, in source) ([]*Run, error) {
 
 // cutQuintTrace reads the states with which text begins and the verdict after them. It returns the
 // text from the next trace on.
-func (s source) cutQuintTrace(ctx context.Context, text string) (t *Run, rest string, err error) {
+func (s source) cutQuintTrace(ctx context.Context, text string) (t *ParsedTrace, rest string, err error) {
 	var records []value.Value
 	var numbers []int
-	var headless faultList
+	var headless problemList
 	isSplit := false
 	state := text // from the heading of the next state on
 	number, text := cutQuintHeading(text)
@@ -115,7 +115,7 @@ func cutQuintRecord(text string) (record value.Value, rest string, err error) {
 	return record, p.rest, nil
 }
 
-func newQuintTrace(records []value.Value, numbers []int) *Run {
+func newQuintTrace(records []value.Value, numbers []int) *ParsedTrace {
 	t := newRun("Quint")
 	t.addRecordedStates(records, nil)
 	for i, number := range numbers {
@@ -127,7 +127,7 @@ func newQuintTrace(records []value.Value, numbers []int) *Run {
 }
 
 // readQuintVerdict reads the text after the states.
-func (r *Run) readQuintVerdict(closing string) {
+func (r *ParsedTrace) readQuintVerdict(closing string) {
 	var properties []string
 	var message string
 	for line := range strings.Lines(closing) {

@@ -6,7 +6,7 @@ import "interleave/engine/recorded/internal/trace"
 const maxSampledStates = 200
 
 // SampleGraphs returns some states of each graph as one run, whose states do not follow each other.
-func (in *Input) SampleGraphs() (*Run, error) {
+func (in *Input) SampleGraphs() (*ParsedTrace, error) {
 	t := newRun("TLC")
 	for _, v := range in.Graphs {
 		var args []string

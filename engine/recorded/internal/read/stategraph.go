@@ -19,7 +19,7 @@ import (
 // as graphs.
 var stateGraph = &format{
 	is: func(text string) bool { return graphStartOffset(text) >= 0 },
-	read: func(context.Context, source) ([]*Run, error) {
+	read: func(context.Context, source) ([]*ParsedTrace, error) {
 		return nil, errors.New("this is a state graph, with no run in it: open it by itself, or beside the output that TLC prints")
 	},
 }
@@ -104,7 +104,7 @@ func (c *fileCollection) warnOfRefusedSteps(g GraphFile) {
 
 // SkippedLinesWarning returns a warning about the lines of a graph's file that were not understood, or nil.
 func SkippedLinesWarning(g *stategraph.Graph, file string) []string {
-	skipped := faultList{count: g.Skipped}
+	skipped := problemList{count: g.Skipped}
 	for _, line := range g.SkippedLines[:min(len(g.SkippedLines), maxListed)] {
 		skipped.first = append(skipped.first, strconv.Itoa(line))
 	}

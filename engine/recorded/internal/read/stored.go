@@ -65,7 +65,7 @@ func (c *fileCollection) takeStoredHash(ctx context.Context, files []File, hash 
 }
 
 // readInAnyFormat returns the traces of the first format that can read a source, or else refusal.
-func (s source) readInAnyFormat(ctx context.Context, refusal error) ([]*Run, error) {
+func (s source) readInAnyFormat(ctx context.Context, refusal error) ([]*ParsedTrace, error) {
 	for _, f := range []*format{itf, tlcJSON, tlcText, programLog} {
 		if !f.is(s.text) {
 			continue

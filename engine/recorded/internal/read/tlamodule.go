@@ -147,7 +147,7 @@ func (s *definitionScanner) removeComments(line string) string {
 	return code.String()
 }
 
-func readTraceModule(ctx context.Context, in source) ([]*Run, error) {
+func readTraceModule(ctx context.Context, in source) ([]*ParsedTrace, error) {
 	text := in.text
 	s := definitionScanner{lines: in.lines}
 	number := 0
@@ -156,7 +156,7 @@ func readTraceModule(ctx context.Context, in source) ([]*Run, error) {
 		s.readLine(number, line)
 	}
 	s.endDefinition()
-	var traces []*Run
+	var traces []*ParsedTrace
 	first := 1
 	for _, d := range s.all {
 		if d.name == "State1" && d.body == "TRUE" {
@@ -193,7 +193,7 @@ func readTraceModule(ctx context.Context, in source) ([]*Run, error) {
 
 // beginsWithConstants reports whether the first state only gives values to the constants, as older versions of
 // Apalache write it. The next state then has further names, and no later state changes a constant.
-func (r *Run) beginsWithConstants() bool {
+func (r *ParsedTrace) beginsWithConstants() bool {
 	if r.Tool != "Apalache" || len(r.States) < 2 {
 		return false
 	}
@@ -218,7 +218,7 @@ func (r *Run) beginsWithConstants() bool {
 }
 
 // skipConstants removes the first state. No value is lost, because the others repeat the constants.
-func (r *Run) skipConstants() {
+func (r *ParsedTrace) skipConstants() {
 	r.Note = fmt.Sprintf("State %d has only constants, so the run begins with state %d.", r.States[0].Number, r.States[1].Number)
 	r.States = r.States[1:]
 	r.SkipsConstants = true
@@ -226,7 +226,7 @@ func (r *Run) skipConstants() {
 }
 
 // addDefinition adds a state or a finding to the last trace, or begins another trace.
-func addDefinition(traces []*Run, d definition) ([]*Run, error) {
+func addDefinition(traces []*ParsedTrace, d definition) ([]*ParsedTrace, error) {
 	name := stateName.FindStringSubmatch(d.name)
 	switch {
 	case d.name == "CounterExample":
@@ -270,7 +270,7 @@ func addDefinition(traces []*Run, d definition) ([]*Run, error) {
 
 // addConjunction adds s as a state. If a variable occurs twice in s, the heading of the next state was lost, so it
 // begins another state there.
-func (r *Run) addConjunction(s trace.State) {
+func (r *ParsedTrace) addConjunction(s trace.State) {
 	seen := map[string]bool{}
 	vars := s.Vars
 	start := 0

@@ -34,7 +34,7 @@ func parseHeadingAction(text string) trace.Action {
 }
 
 // mostCommonModule returns the module that defines the actions of most steps, or "".
-func (r *Run) mostCommonModule() string {
+func (r *ParsedTrace) mostCommonModule() string {
 	count := map[string]int{}
 	most := ""
 	for _, s := range r.States {

@@ -18,7 +18,7 @@ var tlcJSON = newJSONFormat("JSON of TLC", func(fields map[string]string) bool {
 		return true
 	}
 	return strings.HasPrefix(fields["state"], "[[") && strings.HasPrefix(fields["action"], "[")
-}, func(document value.Value) (*Run, error) {
+}, func(document value.Value) (*ParsedTrace, error) {
 	if inner := trace.NestedField(document, "counterexample"); inner.Kind != value.None {
 		document = inner
 	}
@@ -57,7 +57,7 @@ func parseKeys(v *value.Value) (found bool) {
 
 // readCounterexample reads the record of -dumpTrace, which has a set of numbered states and a set
 // of actions between them.
-func readCounterexample(record value.Value) (*Run, error) {
+func readCounterexample(record value.Value) (*ParsedTrace, error) {
 	t := newRun("TLC")
 	for _, pair := range trace.NestedField(record, "state").Items {
 		n, vars, ok := parseNumberedState(pair)
@@ -84,7 +84,7 @@ func readCounterexample(record value.Value) (*Run, error) {
 }
 
 // addActions reads triples of a state, an action and the next state.
-func (r *Run) addActions(triples []value.Value) error {
+func (r *ParsedTrace) addActions(triples []value.Value) error {
 	position := map[int]int{}
 	for i, s := range r.States {
 		position[s.Number] = i

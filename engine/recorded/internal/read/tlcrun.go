@@ -9,16 +9,16 @@ import (
 
 // tlcRun is a trace of TLC while it is read. Its states have only the variables that are printed.
 type tlcRun struct {
-	Run
+	ParsedTrace
 	err       error
-	temporal  bool      // it must end in a loop or in stuttering
-	closed    bool      // a line follows that TLC prints only after a whole trace
-	isExcerpt bool      // it follows another run, and begins with a higher state than that one ends with
-	dangling  bool      // a heading without values follows the last state
-	repeats   bool      // an unchanged value was printed again, which suggests that -difftrace is off
-	headless  faultList // states whose heading is lost
-	torn      faultList // states with a blank line inside
-	position  string    // of the expression that TLC could not evaluate
+	temporal  bool        // it must end in a loop or in stuttering
+	closed    bool        // a line follows that TLC prints only after a whole trace
+	isExcerpt bool        // it follows another run, and begins with a higher state than that one ends with
+	dangling  bool        // a heading without values follows the last state
+	repeats   bool        // an unchanged value was printed again, which suggests that -difftrace is off
+	headless  problemList // states whose heading is lost
+	torn      problemList // states with a blank line inside
+	position  string      // of the expression that TLC could not evaluate
 
 	printed map[string]string // the text of each variable's latest value
 }
@@ -30,7 +30,7 @@ func (r *tlcReader) currentRun() *tlcRun {
 	return r.runs[len(r.runs)-1]
 }
 
-func (r *Run) lastStateNumber() int { return r.States[len(r.States)-1].Number }
+func (r *ParsedTrace) lastStateNumber() int { return r.States[len(r.States)-1].Number }
 
 // addState adds a block with a heading to the current run, or begins the next run with it.
 func (r *tlcReader) addState(b *assignmentBlock) {
@@ -58,7 +58,7 @@ func (r *tlcReader) beginRun(b *assignmentBlock) {
 		r.orphans = r.orphans[:n-1]
 	}
 	r.adoptTrailingBlocks()
-	run := &tlcRun{Run: *newRun("TLC"), printed: map[string]string{}}
+	run := &tlcRun{ParsedTrace: *newRun("TLC"), printed: map[string]string{}}
 	run.Finding, run.temporal = r.messages.takeFinding()
 	run.isOfAction = run.Finding.Kind == Property && !run.temporal
 	r.runs = append(r.runs, run)
@@ -190,15 +190,15 @@ func (r *tlcReader) closeRun() {
 }
 
 // finishTraces returns the traces. A later trace that cannot be read is left out with a warning.
-func (r *tlcReader) finishTraces(o readOptions) ([]*Run, error) {
+func (r *tlcReader) finishTraces(o readOptions) ([]*ParsedTrace, error) {
 	r.endBlock()
 	r.endHeading()
 	r.adoptTrailingBlocks()
 	if len(r.runs) == 0 {
 		return nil, r.messages.explainMissingTrace()
 	}
-	var traces []*Run
-	var unread faultList
+	var traces []*ParsedTrace
+	var unread problemList
 	for i, run := range r.runs {
 		if run.err == nil {
 			if err := o.reserveMemoryForValues(run.countMissingValues(o)); err != nil {
@@ -208,7 +208,7 @@ func (r *tlcReader) finishTraces(o readOptions) ([]*Run, error) {
 		}
 		switch {
 		case run.err == nil:
-			traces = append(traces, &run.Run)
+			traces = append(traces, &run.ParsedTrace)
 		case i == 0:
 			return nil, run.err
 		default:

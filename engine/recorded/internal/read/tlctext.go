@@ -50,7 +50,7 @@ func isTLCOutput(text string) bool {
 	return actionHeading.occursIn(text) || slices.ContainsFunc(tlcMarkers, func(m lineMarker) bool { return m.occursIn(text) })
 }
 
-func readTLCText(ctx context.Context, in source) ([]*Run, error) {
+func readTLCText(ctx context.Context, in source) ([]*ParsedTrace, error) {
 	r := tlcReader{lines: in.lines, values: map[string]value.Value{}, blockOf: map[string]int{}}
 	for line := range strings.SplitSeq(in.text, "\n") {
 		r.line++

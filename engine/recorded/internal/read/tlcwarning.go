@@ -25,7 +25,7 @@ type tlcWarning struct {
 func (s source) quoteTLCWarnings() []string {
 	const maxQuoted = 300
 	var notices []string
-	var more faultList
+	var more problemList
 	for _, w := range findTLCWarnings(s.text) {
 		s.lines.enter(w.first, w.last, used)
 		if isHarmlessWarning(w.text) {

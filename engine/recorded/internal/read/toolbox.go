@@ -39,9 +39,9 @@ func toolboxStartOffset(text string) int {
 	return -1
 }
 
-func readToolboxCopy(ctx context.Context, in source) ([]*Run, error) {
+func readToolboxCopy(ctx context.Context, in source) ([]*ParsedTrace, error) {
 	text := in.text
-	var traces []*Run
+	var traces []*ParsedTrace
 	for start := toolboxStartOffset(text); start >= 0; start = toolboxStartOffset(text) {
 		messages := readRemarks(text[:start])
 		t := newRun("TLC")
@@ -70,7 +70,7 @@ func readRemarks(text string) (messages tlcMessages) {
 }
 
 // readRecords reads the records with which text begins, and returns the text after them.
-func (r *Run) readRecords(ctx context.Context, text string, lines *ledger) (rest string, err error) {
+func (r *ParsedTrace) readRecords(ctx context.Context, text string, lines *ledger) (rest string, err error) {
 	for strings.HasPrefix(text, "[") && ctx.Err() == nil {
 		if rest, err = r.cutRecord(text); err != nil {
 			return "", err
@@ -104,7 +104,7 @@ func (r *Run) readRecords(ctx context.Context, text string, lines *ledger) (rest
 }
 
 // cutRecord adds the record with which text begins as a state, and returns the text after it.
-func (r *Run) cutRecord(text string) (rest string, err error) {
+func (r *ParsedTrace) cutRecord(text string) (rest string, err error) {
 	length := bracketedLength(text)
 	if length < 0 {
 		length = len(text)
@@ -117,7 +117,7 @@ func (r *Run) cutRecord(text string) (rest string, err error) {
 	return text[length:], nil
 }
 
-func (r *Run) addRecord(record value.Value) {
+func (r *ParsedTrace) addRecord(record value.Value) {
 	s := trace.State{Number: 1, Action: trace.Action{Name: "Next"}}
 	if len(r.States) > 0 {
 		s.Number = r.lastStateNumber() + 1

@@ -21,7 +21,7 @@ var errTooCostlyToCompare = errors.New("the module needs more memory than its si
 
 // describeUnshownRuns returns a notice that names the modules whose run is not among the traces, or nil.
 func (c *fileCollection) describeUnshownRuns(ctx context.Context) []string {
-	var names faultList
+	var names problemList
 	for _, m := range c.modulesWithRuns {
 		if m.kind != tlaModule && m.kind != traceSpec {
 			c.warnings = append(c.warnings, cmp.Or(m.name, "A file")+" is read as a specification, so the trace, graph or log in it is left out.")
@@ -44,12 +44,12 @@ func (c *fileCollection) hasOtherRun(ctx context.Context, m moduleWithRun) bool 
 	if err != nil {
 		return errors.Is(err, errTooCostlyToCompare)
 	}
-	return !slices.ContainsFunc(c.traces, func(t *Run) bool { return t.hasStatesOf(ctx, *runs[0]) })
+	return !slices.ContainsFunc(c.traces, func(t *ParsedTrace) bool { return t.hasStatesOf(ctx, *runs[0]) })
 }
 
 // hasStatesOf reports whether two traces have the same states. It ignores their ends, because a module may not say
 // that its run ends in a deadlock or a loop.
-func (r *Run) hasStatesOf(ctx context.Context, other Run) bool {
+func (r *ParsedTrace) hasStatesOf(ctx context.Context, other ParsedTrace) bool {
 	other.Ends = r.Ends
 	other.Loop = r.Loop
 	return len(r.States) == len(other.States) && r.describeShapeDifference(&other) == "" && r.describeValueDifference(ctx, &other) == ""

@@ -30,7 +30,7 @@ var (
 	temporalProperty = newLineMarker("_prop", `_prop\s*==`)
 )
 
-func readTraceSpec(ctx context.Context, in source) ([]*Run, error) {
+func readTraceSpec(ctx context.Context, in source) ([]*ParsedTrace, error) {
 	m := traceSequence.FindStringSubmatchIndex(in.text)
 	if m == nil {
 		return nil, errors.New("this module of TLC has its run in another file, or is cut before it: open what TLC has printed")
@@ -68,7 +68,7 @@ func readTraceSpec(ctx context.Context, in source) ([]*Run, error) {
 		t.Ends = trace.Stuttering
 		t.Finding.Kind = Property
 	}
-	return []*Run{t}, nil
+	return []*ParsedTrace{t}, nil
 }
 
 // useGeneratedModules enters the lines that TLC has written with the module at an offset: from the outer module

@@ -12,8 +12,8 @@ import (
 // maxListed is how many lines, states or variables a warning names.
 const maxListed = 5
 
-// faultList counts lines or states that have the same fault, and remembers the first ones.
-type faultList struct {
+// problemList counts lines or states that have the same fault, and remembers the first ones.
+type problemList struct {
 	count     int
 	first     []string
 	inRanges  int  // how many more than one the items of first stand for, such as "3 to 7"
@@ -23,9 +23,9 @@ type faultList struct {
 var linesToEntries = strings.NewReplacer("Line %s", "Entry %s", "Lines %s", "Entries %s", "line %s", "entry %s", "lines %s", "entries %s",
 	"line is left", "entry is left", "lines are left", "entries are left", "later lines", "later entries", "later line", "later entry")
 
-func (f *faultList) addNumber(number int) { f.addName(strconv.Itoa(number)) }
+func (f *problemList) addNumber(number int) { f.addName(strconv.Itoa(number)) }
 
-func (f *faultList) addName(name string) {
+func (f *problemList) addName(name string) {
 	f.count++
 	if f.count <= maxListed {
 		f.first = append(f.first, name)
@@ -33,7 +33,7 @@ func (f *faultList) addName(name string) {
 }
 
 // formatList returns "3", "3 and 7" or "1, 2, 3, 4, 5 and 20 more".
-func (f *faultList) formatList() string {
+func (f *problemList) formatList() string {
 	items := f.first
 	if more := f.count - len(items) - f.inRanges; more > 0 {
 		items = append(slices.Clip(items), sentences.Number(more)+" more")
@@ -46,7 +46,7 @@ func (f *faultList) formatList() string {
 
 // formatWarning returns a warning that has the list in the singular or the plural format, or nil
 // for an empty list.
-func (f *faultList) formatWarning(singular, plural string) []string {
+func (f *problemList) formatWarning(singular, plural string) []string {
 	if f.inEntries {
 		singular = linesToEntries.Replace(singular)
 		plural = linesToEntries.Replace(plural)
@@ -61,7 +61,7 @@ func (f *faultList) formatWarning(singular, plural string) []string {
 }
 
 // leftOutWarning returns the warning about lines that were skipped for a reason.
-func (f *faultList) leftOutWarning(reason string) []string {
+func (f *problemList) leftOutWarning(reason string) []string {
 	reason = strings.ReplaceAll(reason, "%", "%%")
 	singular := "1 line is left out (line %s): " + reason + "."
 	plural := sentences.Number(f.count) + " lines are left out (lines %s): " + reason + "."
@@ -69,7 +69,7 @@ func (f *faultList) leftOutWarning(reason string) []string {
 }
 
 // warn adds warnings that the trace does not have yet.
-func (r *Run) warn(warnings ...string) {
+func (r *ParsedTrace) warn(warnings ...string) {
 	for _, w := range warnings {
 		if !slices.Contains(r.Warnings, w) {
 			r.Warnings = append(r.Warnings, w)
@@ -78,7 +78,7 @@ func (r *Run) warn(warnings ...string) {
 }
 
 // markCut records that states may follow the last one. evidence is a clause that says why.
-func (r *Run) markCut(evidence string) {
+func (r *ParsedTrace) markCut(evidence string) {
 	if !r.IsCut {
 		r.IsCut = true
 		r.warn(fmt.Sprintf("The file seems to be cut: %s. States after state %d may be missing.", evidence, r.States[len(r.States)-1].Number))
@@ -87,12 +87,12 @@ func (r *Run) markCut(evidence string) {
 
 // warnOfMissingStates warns of missing states. first is the number that the tool gives an initial
 // state.
-func (r *Run) warnOfMissingStates(first int) {
+func (r *ParsedTrace) warnOfMissingStates(first int) {
 	if n := r.States[0].Number; n > first {
 		r.LacksBeginning = true
 		r.warn(fmt.Sprintf("The trace begins with state %d. The states before it are missing, and steps are counted from there.", n))
 	}
-	var gaps faultList
+	var gaps problemList
 	for i, s := range r.States[1:] {
 		switch from := r.States[i].Number + 1; {
 		case s.Number == from+1:
@@ -111,7 +111,7 @@ func (r *Run) warnOfMissingStates(first int) {
 }
 
 // warnOfMissingVariables warns of states that lack a variable which another state has.
-func (r *Run) warnOfMissingVariables() {
+func (r *ParsedTrace) warnOfMissingVariables() {
 	known := map[string]bool{}
 	var names []string
 	for _, s := range r.States {
@@ -122,7 +122,7 @@ func (r *Run) warnOfMissingVariables() {
 			}
 		}
 	}
-	var states, missing faultList
+	var states, missing problemList
 	for _, s := range r.States {
 		if len(s.Vars) >= len(names) {
 			continue

@@ -11,10 +11,10 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
-	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/searches"
 	"interleave/web/internal/steprun"
+	"interleave/web/internal/urls"
 )
 
 // Parse returns the address of a link such as "hdds-17458?p=report", which may begin with "/s/".
@@ -32,25 +32,25 @@ func Parse(t *testing.T, all []*engine.Scenario, link string) address.Address {
 type Replayer struct {
 	T        *testing.T
 	scenario *engine.Scenario
-	places   *places.Places
+	urls     *urls.URLs
 	replays  *replays.Cache
 }
 
 // New returns a Replayer that has searched nothing yet.
 func New(t *testing.T, s *engine.Scenario) Replayer {
 	r := Replayer{T: t, scenario: s, replays: replays.New()}
-	r.places = places.New("", []*engine.Scenario{s}, r.fail)
+	r.urls = urls.New("", []*engine.Scenario{s}, r.fail)
 	return r
 }
 
 func (r Replayer) fail(f *engine.Panic) { r.T.Error(f) }
 
-func (r Replayer) inputs(source analysis.Source) steprun.Inputs {
-	return steprun.Inputs{Places: r.places, Replays: r.replays, Source: source, OnPanic: r.fail}
+func (r Replayer) inputs(backend analysis.Backend) steprun.Inputs {
+	return steprun.Inputs{URLs: r.urls, Replays: r.replays, Backend: backend, OnPanic: r.fail}
 }
 
 // Known returns the inputs of a page that starts no search.
-func (r Replayer) Known() steprun.Inputs { return r.inputs(r.replays.Known()) }
+func (r Replayer) Known() steprun.Inputs { return r.inputs(r.replays.CachedOnly()) }
 
 // Searching returns the inputs of a page that waits for all its searches.
 func (r Replayer) Searching() steprun.Inputs {
@@ -59,7 +59,7 @@ func (r Replayer) Searching() steprun.Inputs {
 
 // MainRun returns the last step of the run that the start page plays.
 func (r Replayer) MainRun() address.Address {
-	main, _ := places.PictureRun(r.places, r.scenario)
+	main, _ := urls.PictureRun(r.urls, r.scenario)
 	return main
 }
 
@@ -89,7 +89,7 @@ func (r Replayer) SeededInjections(count int) (all []Injection) {
 	main := r.MainRun()
 	random := rand.New(rand.NewPCG(13, 0))
 	for run := range 2 * count {
-		before := main.At(1 + random.IntN(main.Step))
+		before := main.AtStep(1 + random.IntN(main.Step))
 		after := before
 		for range 1 + run%2 {
 			if faults := r.Faults(after); len(faults) > 0 {
@@ -109,7 +109,7 @@ func (r Replayer) Comparisons() (all []address.Address) {
 			continue
 		}
 		pair := address.Of(r.scenario, preset.Setup, preset.Schedule).Beside(compare.Counterpart(preset.Setup).Setup)
-		all = append(all, pair.At(0), pair.At(preset.Step/2), pair)
+		all = append(all, pair.AtStep(0), pair.AtStep(preset.Step/2), pair)
 	}
 	if all == nil {
 		r.T.Fatalf("%s has none of the common presets", r.scenario.ID)

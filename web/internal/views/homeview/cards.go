@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/systems"
 	"interleave/engine/verdict/patch"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // listedReports are the IDs of the built-in reports that the start page shows in a list, beside the cards of
@@ -22,9 +22,9 @@ type reportCard struct {
 	*engine.Scenario
 	hasRun   bool
 	outcomes []outcome
-	action   string   // what a click on the card does
-	patch    fix.Sign // what Check says of the patch; empty without one
-	failed   string   // why the model cannot show any of this
+	action   string      // what a click on the card does
+	patch    assess.Sign // what Check says of the patch; empty without one
+	failed   string      // why the model cannot show any of this
 }
 
 // newReportCard returns the card of a report, and the run that it describes, or nil.
@@ -35,7 +35,7 @@ func (h *Handler) newReportCard(sc *engine.Scenario) (reportCard, *shownRun) {
 		if sc.Mistakes != nil {
 			panic(new(*sc.Mistakes)) // the card shows it like any failure of a model
 		}
-		if at, ok := places.PictureRun(h.Places, sc); ok {
+		if at, ok := urls.PictureRun(h.URLs, sc); ok {
 			run = newShownRun(at)
 			c.hasRun = true
 			c.outcomes = run.outcomes()
@@ -107,7 +107,7 @@ func pageTitle(sections []section) string {
 
 // cardURL returns the URL that plays a report's failure, or else opens its first run.
 func (h *Handler) cardURL(sc *engine.Scenario) string {
-	return cmp.Or(h.Watch(sc), h.Href(places.FirstRun(h.Places, sc)))
+	return cmp.Or(h.Watch(sc), h.Href(urls.FirstRun(h.URLs, sc)))
 }
 
 // ozoneAbbreviation matches the keys of longForms, and the "s" of a plural.

@@ -9,7 +9,7 @@ import (
 	"interleave/engine/sentences"
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // firstWalkthrough returns the first primer of the course, or its first walkthrough about a bug.
@@ -31,7 +31,7 @@ func (h *Handler) editorLink() (link page.NavLink, ok bool) {
 		return link, false
 	}
 	s := h.Catalog.Reports[0]
-	return page.NavLink{Label: "Start with " + s.Issue, Href: h.Href(places.FirstRun(h.Places, s)) + writeFragment}, true
+	return page.NavLink{Label: "Start with " + s.Issue, Href: h.Href(urls.FirstRun(h.URLs, s)) + writeFragment}, true
 }
 
 // classOption is a walkthrough or a report with which a class can begin.
@@ -40,7 +40,7 @@ type classOption struct{ title, note, link string }
 // teachableWalkthroughs returns the lectures, the course in its order, and then the reports without a walkthrough.
 func (h *Handler) teachableWalkthroughs() []classOption {
 	var all []classOption
-	for _, l := range places.Lectures(h.Places) {
+	for _, l := range urls.Lectures(h.URLs) {
 		var issues []string
 		for _, sc := range l.Bugs {
 			issues = append(issues, sc.Issue)

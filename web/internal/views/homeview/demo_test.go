@@ -11,7 +11,7 @@ import (
 	"interleave/engine/render/diagram"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/testdata/clustertest"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // A drawnLane is what the markup of a frame shows of one version.
@@ -80,7 +80,7 @@ func TestDemoShowsNodesAndFailingCell(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			sc := clustertest.Scenario(clustertest.Options{FailureCell: c.cell})
-			at, _ := places.PictureRun(placesOf(t, sc), sc)
+			at, _ := urls.PictureRun(placesOf(t, sc), sc)
 			frames := newDemo(newShownRun(at)).frames
 			markup := markupOf(t, frames[len(frames)-1])
 			if diff := cmp.Diff(c.nodes, distinctCaptures(nodePattern, markup)); diff != "" {
@@ -117,7 +117,7 @@ func TestDemoCaptionsNameTheirVersion(t *testing.T) {
 // A band says that its outcome comes later until its picture shows that outcome. It has its colour throughout.
 func TestDemoAnnouncesOutcomes(t *testing.T) {
 	tombstone := kit.Ready(clustertest.Tombstone())
-	earlyCause, _ := places.PictureRun(placesOf(t, tombstone), tombstone)
+	earlyCause, _ := urls.PictureRun(placesOf(t, tombstone), tombstone)
 	for _, c := range []struct {
 		name string
 		run  *shownRun

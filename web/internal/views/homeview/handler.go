@@ -7,10 +7,10 @@ import (
 	"sync"
 
 	"interleave/engine/address"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/httpx"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 	"interleave/web/internal/warmup"
 )
 
@@ -20,15 +20,15 @@ type Handler struct {
 	// WarmUpTasks returns the tasks that prepare the page of a card's run. It must be set if Env.WarmUp is.
 	WarmUpTasks func(address.Address) []warmup.Task
 
-	searched fix.Found
+	searched assess.ResultLookup
 	content  func() startContent
 	course   []walkthrough.CoursePart
 }
 
 // NewHandler returns a Handler that replays the reports when the start page is first requested. searched has the results
 // by which it judges their patches.
-func NewHandler(env *httpx.Env, searched fix.Found) *Handler {
-	h := &Handler{Env: env, searched: searched, course: places.Course(env.Places)}
+func NewHandler(env *httpx.Env, searched assess.ResultLookup) *Handler {
+	h := &Handler{Env: env, searched: searched, course: urls.Course(env.URLs)}
 	h.content = sync.OnceValue(h.newStartContent)
 	return h
 }
@@ -51,7 +51,7 @@ func (h *Handler) warmUpCards(sections []section) {
 	for _, s := range sections {
 		for _, card := range s.cards {
 			if card.hasRun && card.VerdictsAreCurrent {
-				run, _ := places.PictureRun(h.Places, card.Scenario)
+				run, _ := urls.PictureRun(h.URLs, card.Scenario)
 				tasks = append(tasks, h.WarmUpTasks(run)...)
 			}
 		}

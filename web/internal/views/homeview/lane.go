@@ -31,7 +31,7 @@ func newLanes(run *shownRun) (all []*lane, own *lane) {
 }
 
 func newLane(v version) *lane {
-	result := v.box.Of
+	result := v.box.Result
 	l := &lane{
 		version:   v,
 		told:      commentary.Commentary{Result: result, Timeline: timeline.OfExtendedRun(result.Extended)},

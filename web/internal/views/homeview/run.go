@@ -7,7 +7,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/render/commentary"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict"
 )
 
@@ -26,13 +26,13 @@ type version struct {
 // An outcome says how a run ends in one version, in the words of that version's box.
 type outcome struct {
 	title    string
-	tone     fix.Tone
+	tone     assess.Tone
 	sentence string // empty, like the tone, if only a search can tell
 }
 
 // newShownRun replays a run and judges it as its page does, but starts no search. It panics if the model does.
 func newShownRun(at address.Address) *shownRun {
-	told := commentary.New(verdict.Of(analysis.Analyze(analysis.Replaying(), at)))
+	told := commentary.New(verdict.Of(analysis.Analyze(analysis.ReplayOnly(), at)))
 	run := &shownRun{at: at}
 	for i, o := range told.Outcomes() {
 		v := version{outcome: outcome{title: o.Title}, box: told.Verdict.Boxes[i]}
@@ -65,11 +65,11 @@ func (r *shownRun) outcomes() (known []outcome) {
 
 // action returns the label of a link that plays the run.
 func (r *shownRun) action() string {
-	if r.own().tone == fix.Bad {
+	if r.own().tone == assess.Bad {
 		return "Watch it fail"
 	}
 	return "Watch the run"
 }
 
 // trace returns the steps of the run and of its tail.
-func (v version) trace() engine.Trace { return v.box.Of.Extended.Trace }
+func (v version) trace() engine.Trace { return v.box.Result.Extended.Trace }

@@ -9,20 +9,20 @@ import (
 	"interleave/engine/render/commentary"
 	"interleave/engine/verdict"
 	"interleave/scenarios"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 var reports = sync.OnceValue(scenarios.All)
 
-func placesOf(t *testing.T, sc *engine.Scenario) *places.Places {
-	return places.New("", []*engine.Scenario{sc}, func(f *engine.Panic) { t.Error(f) })
+func placesOf(t *testing.T, sc *engine.Scenario) *urls.URLs {
+	return urls.New("", []*engine.Scenario{sc}, func(f *engine.Panic) { t.Error(f) })
 }
 
 // runOf returns the run of a report's card.
 func runOf(t *testing.T, id string) *shownRun {
 	t.Helper()
 	sc := engine.Find(reports(), id)
-	at, ok := places.PictureRun(placesOf(t, sc), sc)
+	at, ok := urls.PictureRun(placesOf(t, sc), sc)
 	if !ok {
 		t.Fatalf("%s has no run for its card", id)
 	}

@@ -11,7 +11,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import (
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // walkthroughsPage lists the course for students and teachers, above the map of Ozone if a walkthrough is pinned on it.
@@ -294,7 +294,7 @@ func (h *Handler) walkthroughsPage(f page.Frame) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if pins := places.MapPins(h.Places); len(pins) > 0 {
+			if pins := urls.MapPins(h.URLs); len(pins) > 0 {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 26, "<h2>Where the bugs happen in Apache Ozone</h2>")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

@@ -69,7 +69,7 @@ func (h *Handler) HandleReview(w http.ResponseWriter, r *http.Request) {
 	answer.Link = h.LinkForOthers(r, own)
 	answer.CharsLeft = notes.MaxLink - positionLength - max(len(own), len(answer.Link))
 	answer.Percent = 100 + int(math.Ceil(-100*float64(answer.CharsLeft)/notes.MaxLink))
-	if f := analysis.Analyze(h.Replays.Known(), run).Extended; f != nil {
+	if f := analysis.Analyze(h.Replays.CachedOnly(), run).Extended; f != nil {
 		run.Schedule = f.Schedule // the timeline has the tail, too
 	}
 	for _, s := range draft.Stops(run.Scenario) {
@@ -80,7 +80,7 @@ func (h *Handler) HandleReview(w http.ResponseWriter, r *http.Request) {
 		answer.Stops = append(answer.Stops, notePosition{
 			Step:    s.State.Step,
 			Version: version,
-			Href:    h.Href(s.State.At(s.State.Step)),
+			Href:    h.Href(s.State.AtStep(s.State.Step)),
 			IsOnRun: s.Problem == "" && s.IsOn(run),
 		})
 	}
@@ -141,7 +141,7 @@ func (h *Handler) parseForm(w http.ResponseWriter, r *http.Request) (run address
 
 // Refusal returns the status and the page for an error about notes.
 func Refusal(err error) error {
-	if _, ok := errors.AsType[*address.Fault](err); ok {
+	if _, ok := errors.AsType[*address.ParseError](err); ok {
 		return err
 	}
 	status := http.StatusBadRequest

@@ -38,7 +38,7 @@ func (t LinkTarget) IsState() bool { return t.other == "" }
 func (h *LinkHandler) ParseLink(r *http.Request, text string) (to LinkTarget, err error) {
 	if len(text) > address.MaxPasted {
 		sentence := fmt.Sprintf("This has %d characters. A link has at most %d.", len(text), address.MaxLength)
-		return to, &address.Fault{Kind: address.TooLong, Sentence: sentence}
+		return to, &address.ParseError{Kind: address.TooLong, Sentence: sentence}
 	}
 	release, err := h.HoldUpload(r, text)
 	if err != nil {
@@ -49,7 +49,7 @@ func (h *LinkHandler) ParseLink(r *http.Request, text string) (to LinkTarget, er
 	if !ok {
 		id := exampleID(h.Catalog.Reports)
 		sentence := "This is not an Interleave link. A link looks like /s/" + id + "?p=report or /l/4k0w2m9."
-		return to, &address.Fault{Kind: address.Malformed, Sentence: sentence}
+		return to, &address.ParseError{Kind: address.Malformed, Sentence: sentence}
 	}
 	if err := h.RefuseHiddenFile(r, p.Path); err != nil { // the text may have escaped the file's ID
 		return to, err

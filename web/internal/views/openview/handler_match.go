@@ -60,7 +60,7 @@ func (h *MatchHandler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 	}
 	v := matchView{
 		Frame:    h.Frame("Match a log · "+sc.Issue+" · Interleave", "pages.css"),
-		Places:   h.Places,
+		URLs:     h.URLs,
 		Scenario: sc,
 	}
 	v.Script = h.Path(h.Assets().Path("matched.js"))

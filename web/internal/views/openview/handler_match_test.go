@@ -14,7 +14,7 @@ import (
 	"interleave/engine"
 	"interleave/scenarios"
 	"interleave/web/internal/httpx"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // starvedReader stands for a server that gets no processor for a while.
@@ -44,7 +44,7 @@ func TestBusyServerBlamesNoLog(t *testing.T) {
 		{pause: time.Hour, want: errBusy},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			h := NewMatchHandler(&Handler{Env: &httpx.Env{Places: &places.Places{}, Uploads: httpx.UploadsOn}})
+			h := NewMatchHandler(&Handler{Env: &httpx.Env{URLs: &urls.URLs{}, Uploads: httpx.UploadsOn}})
 			r := httptest.NewRequest(http.MethodPost, "/", nil)
 			r.Form = url.Values{"skew": {"1"}, "setup": {"shipped"}}
 			content := &starvedReader{strings.NewReader(log), c.pause}

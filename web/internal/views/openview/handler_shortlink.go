@@ -36,7 +36,7 @@ func (h *LinkHandler) HandleCreate(w http.ResponseWriter, r *http.Request) error
 		return err
 	}
 	if !target.Chapter.IsSet() {
-		target.State = steprun.Replay(h.Places, h.Replays, target.State).Stamped()
+		target.State = steprun.Replay(h.URLs, h.Replays, target.State).Stamped()
 	}
 	l := store.Link{Address: target.Path(), Title: r.PostForm.Get("title"), Note: r.PostForm.Get("note")}
 	code, err := h.Store.PutLink(r.Context(), l)
@@ -72,13 +72,13 @@ func (h *LinkHandler) ParseShareForm(w http.ResponseWriter, r *http.Request) (ta
 		return target, back, err
 	case a.Unknown != nil:
 		sentence := fmt.Sprintf("%s has no event %s, so no short link was made.", a.Scenario.Issue, quote.Input(a.Unknown[0]))
-		return target, back, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentence}
+		return target, back, &address.ParseError{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentence}
 	case !target.IsState():
 		const sentence = "Give the whole link of a state or a chapter. The Share menu has it."
-		return target, back, &address.Fault{Kind: address.Malformed, Sentence: sentence}
+		return target, back, &address.ParseError{Kind: address.Malformed, Sentence: sentence}
 	}
 	shown := h.Replays.Resolve(target.State).Shown
-	target.State = shown.At(shown.Step)
+	target.State = shown.AtStep(shown.Step)
 	return target, page.NavLink{Label: "Back to the state", Href: h.Path(target.Path())}, nil
 }
 
@@ -194,9 +194,9 @@ func (h *LinkHandler) describeLink(to LinkTarget, err error) string {
 	if c := to.Chapter; c.Text != "" {
 		return fmt.Sprintf("It leads to somebody’s notes on %s.", c.Scenario.Issue)
 	} else if c.IsSet() {
-		return fmt.Sprintf("It leads to “%s” in the walkthrough of %s, %s.", h.Places.Title(c), c.Scenario.Issue, c.Scenario.Title)
+		return fmt.Sprintf("It leads to “%s” in the walkthrough of %s, %s.", h.URLs.Title(c), c.Scenario.Issue, c.Scenario.Title)
 	}
 	a := h.Replays.Resolve(to.State).Shown
-	step, last := steprun.New(h.Places, h.Replays, a, h.Failures.Record).CountSteps()
+	step, last := steprun.New(h.URLs, h.Replays, a, h.Failures.Record).CountSteps()
 	return fmt.Sprintf("It leads to step %d of %d of %s, %s.", step, last, a.Scenario.Issue, strings.TrimSuffix(a.Scenario.Title, "."))
 }

@@ -10,13 +10,13 @@ import (
 	"interleave/engine/match"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // matchView holds the data of the page that matches logs.
 type matchView struct {
 	page.Frame
-	Places     *places.Places
+	URLs       *urls.URLs
 	Scenario   *engine.Scenario
 	Form       url.Values // fields of the form; nil: nothing was given
 	Earlier    url.Values // the hidden fields with the lines of the earlier search
@@ -62,7 +62,7 @@ func (r matchResult) headline() string {
 // stepURL returns the address of a step of a run.
 func (v matchView) stepURL(run engine.Schedule, step int) string {
 	setup := v.Result.Found.Setup
-	return v.Places.Href(address.Of(setup.Scenario(), setup, run).At(step))
+	return v.URLs.Href(address.Of(setup.Scenario(), setup, run).AtStep(step))
 }
 
 // replayFittingRun returns the trace of the run that fits.

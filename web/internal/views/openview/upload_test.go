@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"interleave/web/internal/httpx"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // TestUploadRemovesTempFiles uploads a file that does not fit into memory. Nothing of it may stay on the disk.
@@ -21,7 +21,7 @@ func TestUploadRemovesTempFiles(t *testing.T) {
 	t.Setenv("TMPDIR", temp)
 	t.Setenv("TMP", temp) // on Windows
 	const size = 9 << 20
-	h := &Handler{Env: &httpx.Env{Places: &places.Places{}, Uploads: httpx.UploadsOn}}
+	h := &Handler{Env: &httpx.Env{URLs: &urls.URLs{}, Uploads: httpx.UploadsOn}}
 	u, done, err := h.receiveUpload(httptest.NewRecorder(), uploadOfSize(t, size))
 	if err != nil {
 		t.Fatal(err)
@@ -41,7 +41,7 @@ func TestUploadWithoutTempFolder(t *testing.T) {
 	t.Setenv("TMPDIR", missing)
 	t.Setenv("TMP", missing) // on Windows
 	var log strings.Builder
-	h := &Handler{Env: &httpx.Env{Places: &places.Places{}, Uploads: httpx.UploadsOn}}
+	h := &Handler{Env: &httpx.Env{URLs: &urls.URLs{}, Uploads: httpx.UploadsOn}}
 	h.Log = slog.New(slog.NewTextHandler(&log, nil))
 	_, done, err := h.receiveUpload(httptest.NewRecorder(), uploadOfSize(t, httpx.SmallUpload+1))
 	defer done()

@@ -41,7 +41,7 @@ func (h *Handler) HandlePicture(w http.ResponseWriter, r *http.Request) error {
 
 // draw waits for the searches of the step, and draws it unless its visitors have left meanwhile.
 func (h *Handler) draw(r *http.Request, shown address.Address) (picture *httpx.File, err error) {
-	page, isPending := h.steps.QueuedPage(r, shown.Alone(shown.Look.Run == "b").Looking(shown.Look))
+	page, isPending := h.steps.QueuedPage(r, shown.SingleRun(shown.Display.Run == "b").Looking(shown.Display))
 	notices := h.steps.LinkNotices(shown)
 	if err := r.Context().Err(); err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ func (h *Handler) draw(r *http.Request, shown address.Address) (picture *httpx.F
 	if isPending { // a later picture may say more
 		picture.CacheControl = "no-store"
 	}
-	if panicked := engine.Contain(func() { picture.Content, err = Draw(page, notices...) }); panicked != nil {
+	if panicked := engine.CatchPanic(func() { picture.Content, err = Draw(page, notices...) }); panicked != nil {
 		return nil, panicked
 	}
 	return picture, err

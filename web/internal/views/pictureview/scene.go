@@ -54,7 +54,7 @@ func itemColours(item scene.Item) (inside, letters color.RGBA) {
 		return diskFill, ink
 	case scene.Absent, scene.Deleted:
 		return paper, dim
-	case scene.Held:
+	case scene.Blocked:
 		return waitFill, violet
 	}
 	return plainFill, ink

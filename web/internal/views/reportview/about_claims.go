@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/answer"
 	"interleave/engine/claim"
-	"interleave/engine/report/claims"
+	"interleave/engine/patchspec"
+	"interleave/engine/report/claimcheck"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict/patch"
 )
@@ -36,7 +36,7 @@ func (v aboutView) claimsSummary() string {
 	if v.More { // some claims are still being tested
 		return says
 	}
-	tested := claims.Count(v.Rows)
+	tested := claimcheck.Count(v.Rows)
 	background := tested.Context
 	tested.Context = 0 // so that String leaves these claims out: they get their own words below
 	limited := v.countLimitedClaims()
@@ -86,11 +86,11 @@ func claimNumber(c claim.Claim) string {
 }
 
 // claimRow returns the result of a claim, which is empty until the claim is tested.
-func (v aboutView) claimRow(i int) claims.Row {
+func (v aboutView) claimRow(i int) claimcheck.Row {
 	if i < len(v.Rows) {
 		return v.Rows[i]
 	}
-	return claims.Row{}
+	return claimcheck.Row{}
 }
 
 // claimResult holds the symbol, the CSS class and the word for the result of a claim.
@@ -99,7 +99,7 @@ type claimResult struct{ mark, tone, word string }
 var limitedClaim = claimResult{"▲", "w", "confirmed, but not in every setup"}
 
 // claimResult returns how the table shows the result of a claim.
-func (v aboutView) claimResult(c claim.Claim, r claims.Row) claimResult {
+func (v aboutView) claimResult(c claim.Claim, r claimcheck.Row) claimResult {
 	switch {
 	case c.Context():
 		return claimResult{"–", "q", "not in the model"}
@@ -116,7 +116,7 @@ func (v aboutView) claimResult(c claim.Claim, r claims.Row) claimResult {
 }
 
 // describeMethod says how a claim is tested, or why it has no result.
-func describeMethod(c claim.Claim, r claims.Row) string {
+func describeMethod(c claim.Claim, r claimcheck.Row) string {
 	switch {
 	case r.Err != nil && !c.Context():
 		return r.Err.Error()
@@ -127,31 +127,31 @@ func describeMethod(c claim.Claim, r claims.Row) string {
 }
 
 // evidenceLinkLabel returns the label of the link to the run or search behind a claim's result.
-func evidenceLinkLabel(r claims.Row) string {
+func evidenceLinkLabel(r claimcheck.Row) string {
 	switch {
-	case r.Shown == claims.BySearch && r.Seen.Every:
+	case r.Shown == claimcheck.BySearch && r.Seen.Every:
 		return "search"
-	case r.Shown == claims.ByContext:
+	case r.Shown == claimcheck.ByContext:
 		return "see"
 	}
 	return "open"
 }
 
 // evidenceURL returns the URL of the run or search behind one of a row's two results, or "".
-func (v aboutView) evidenceURL(r claims.Row, seen claims.Sight) string {
+func (v aboutView) evidenceURL(r claimcheck.Row, seen claimcheck.Sight) string {
 	switch {
 	case !seen.Is():
 		return ""
 	case seen.Every:
-		return v.Places.Path(seen.At.Check())
+		return v.URLs.Path(seen.At.Check())
 	}
-	return v.Places.Href(markedClaimRun(r.Shown, seen.At))
+	return v.URLs.Href(markedClaimRun(r.Shown, seen.At))
 }
 
 // contradictionPrefix returns the words that introduce p, a finding about the report, where it
 // contradicts one of the ticket's claims.
 func contradictionPrefix(p patch.Point) string {
-	if p.Topic == answer.Leaves {
+	if p.Topic == patchspec.Leaves {
 		return "Not fixed by the patch"
 	}
 	return "But"

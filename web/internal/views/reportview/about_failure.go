@@ -16,10 +16,10 @@ import (
 	"interleave/engine/render/timeline"
 	"interleave/engine/scene"
 	"interleave/engine/verdict"
-	"interleave/web/internal/failures"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/paniclog"
 	"interleave/web/internal/setupwords"
+	"interleave/web/internal/urls"
 )
 
 // failurePicture is the drawing of the step at which a report's run goes wrong. Its diagram is nil if
@@ -34,8 +34,8 @@ type failurePicture struct {
 // pictureWidth is the width that the columns of the picture have.
 const pictureWidth textwidth.Em = 56
 
-func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f failurePicture) {
-	at, ok := places.PictureRun(p, sc)
+func drawFailure(p *urls.URLs, log *paniclog.Log, sc *engine.Scenario) (f failurePicture) {
+	at, ok := urls.PictureRun(p, sc)
 	if !ok {
 		return f
 	}
@@ -62,11 +62,11 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 }
 
 // drawStory returns the timeline and the story of a run up to the step of its address. Each event opens its step.
-func drawStory(p *places.Places, at address.Address) (line, story templ.Component) {
-	result := analysis.Analyze(analysis.Replaying(), at)
+func drawStory(p *urls.URLs, at address.Address) (line, story templ.Component) {
+	result := analysis.Analyze(analysis.ReplayOnly(), at)
 	run := timeline.OfExtendedRun(result.Extended)
 	link := func(step int, class string, attributes templ.Attributes) templ.Component {
-		return page.Control(page.Link{Href: p.Href(at.At(step))}, class, attributes)
+		return page.Control(page.Link{Href: p.Href(at.AtStep(step))}, class, attributes)
 	}
 	told := commentary.New(verdict.OfEnding(result)).WithTimeline(run)
 	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: at.Step, Control: link}.Render(), told.RenderEvents(link)

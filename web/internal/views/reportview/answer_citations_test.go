@@ -8,9 +8,9 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/hdds17579"
-	"interleave/web/internal/failures"
-	"interleave/web/internal/places"
+	"interleave/web/internal/paniclog"
 	"interleave/web/internal/searches"
+	"interleave/web/internal/urls"
 )
 
 // The step page asks about every run of a reader. Only a run that the Report cites may cost any replay.
@@ -24,12 +24,12 @@ func TestCitationsReplayNothingForOtherRuns(t *testing.T) {
 		builds++
 		return build(setup)
 	}
-	log := failures.New(slog.New(slog.NewTextHandler(t.Output(), nil)))
+	log := paniclog.New(slog.New(slog.NewTextHandler(t.Output(), nil)))
 	results := searches.NewResults(log)
 	t.Cleanup(results.Close)
 	results.KeepStored()
-	answers := &Answers{Places: places.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) }), Failures: log}
-	citationsOf := func(query string) []places.Citation {
+	answers := &Answers{URLs: urls.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) }), Failures: log}
+	citationsOf := func(query string) []urls.Citation {
 		at, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, query)
 		if err != nil {
 			t.Fatal(err)

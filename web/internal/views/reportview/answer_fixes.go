@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/explore/rollout"
-	"interleave/engine/report/fix"
+	"interleave/engine/explore/checkplan"
+	"interleave/engine/report/assess"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
 	"interleave/engine/verdict/patch"
@@ -28,9 +28,9 @@ type fixLine struct {
 // nameColumn returns the name of a fix, which its box on Run has too.
 func nameColumn(g patch.Grid, column int) string {
 	switch column {
-	case rollout.UnpatchedColumn:
+	case checkplan.UnpatchedColumn:
 		return "Unpatched"
-	case rollout.PatchColumn:
+	case checkplan.PatchColumn:
 		return "Patched"
 	}
 	return sentences.Capitalize(g.Columns[column].Title)
@@ -38,14 +38,14 @@ func nameColumn(g patch.Grid, column int) string {
 
 // nameRow returns the name of a failure, for the start of a line.
 func nameRow(s *engine.Scenario, row patch.Row) string {
-	return sentences.Capitalize(sentences.Spell(s, row.Name))
+	return sentences.Capitalize(sentences.HumanizeSettings(s, row.Name))
 }
 
 // describeBeyondPatch returns a sentence, after a space, on the failures that a fix has where the patch passes, or "".
 func describeBeyondPatch(g patch.Grid, column int) string {
 	var names []string
 	for _, row := range g.BeyondPatch(column) {
-		names = append(names, sentences.Spell(g.Scenario, row.Name))
+		names = append(names, sentences.HumanizeSettings(g.Scenario, row.Name))
 	}
 	if names == nil {
 		return ""
@@ -62,7 +62,7 @@ func describeCondition(s *engine.Scenario, row patch.Row) string {
 	if row.Statement().Has("old") {
 		all = append(all, "The patch is not meant to fix it.")
 	}
-	return sentences.Spell(s, strings.Join(append(all, row.Statement().Values("note")...), " "))
+	return sentences.HumanizeSettings(s, strings.Join(append(all, row.Statement().Values("note")...), " "))
 }
 
 // describeDefault says whether the real system's default settings have a failure of the patch, or returns "".
@@ -71,7 +71,7 @@ func describeDefault(s *engine.Scenario, row patch.Row) string {
 		return ""
 	}
 	byDefault := "with " + systems.Of(s).Name + "’s defaults" // the model's default settings are others
-	return map[fix.Answer]string{fix.Yes: byDefault, fix.No: "not " + byDefault}[row.ByDefault()]
+	return map[assess.Tristate]string{assess.Yes: byDefault, assess.No: "not " + byDefault}[row.ByDefault()]
 }
 
 // describeLimits returns the clauses that limit a ✓, or "".
@@ -83,7 +83,7 @@ func describeLimits(s *engine.Scenario, cell patch.Cell) string {
 	if cell.AsLongAs != nil {
 		clauses = append(clauses, "as long as "+sentences.JoinWithAnd(cell.AsLongAs))
 	}
-	return sentences.Spell(s, strings.Join(clauses, ", and "))
+	return sentences.HumanizeSettings(s, strings.Join(clauses, ", and "))
 }
 
 // describeCloser returns what must be known about the follow-up that closes a row: where it stands and the limits of
@@ -145,7 +145,7 @@ func followUpLines(g patch.Grid) (lines []fixLine) {
 func alternativeLines(g patch.Grid) (lines []fixLine) {
 	s := g.Scenario
 	for i, column := range g.Columns {
-		if i <= rollout.PatchColumn || column.IsFollowUp() {
+		if i <= checkplan.PatchColumn || column.IsFollowUp() {
 			continue
 		}
 		says := "Its searches are unfinished or inconclusive."
@@ -159,12 +159,12 @@ func alternativeLines(g patch.Grid) (lines []fixLine) {
 		says += describeBeyondPatch(g, i)
 		for _, row := range g.Rows {
 			if guarantees := row.Cells[i].AsLongAs; guarantees != nil {
-				says += " It avoids " + sentences.Spell(s, row.Name) + " only as long as " + sentences.JoinWithAnd(guarantees) + "."
+				says += " It avoids " + sentences.HumanizeSettings(s, row.Name) + " only as long as " + sentences.JoinWithAnd(guarantees) + "."
 			}
 		}
 		for _, row := range g.Closed(i) {
 			if g.BugSign(i) == patch.Passes {
-				says += " " + page.JoinNonEmpty(" ", "Also closes: "+sentences.Spell(s, row.Name)+".", strings.Join(row.Cells[i].Notes, " "))
+				says += " " + page.JoinNonEmpty(" ", "Also closes: "+sentences.HumanizeSettings(s, row.Name)+".", strings.Join(row.Cells[i].Notes, " "))
 			}
 		}
 		if reason := column.Setup.Rejected(); reason != "" {

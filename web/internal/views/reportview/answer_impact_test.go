@@ -9,11 +9,11 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/hdds17458"
 	"interleave/scenarios/skeleton"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 var impactLinks = regexp.MustCompile(`<a href="([^"]*)"[^>]*>([^<]*)</a>`)
@@ -21,9 +21,9 @@ var impactLinks = regexp.MustCompile(`<a href="([^"]*)"[^>]*>([^<]*)</a>`)
 // severityOf returns the HTML of "How bad is it?" on the Report.
 func severityOf(t *testing.T, s *engine.Scenario) string {
 	t.Helper()
-	p := places.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) })
+	p := urls.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) })
 	var page strings.Builder
-	if err := (aboutView{Places: p, Scenario: s, severity: newSeverity(s)}).affectedSection().Render(t.Context(), &page); err != nil {
+	if err := (aboutView{URLs: p, Scenario: s, severity: newSeverity(s)}).affectedSection().Render(t.Context(), &page); err != nil {
 		t.Fatal(err)
 	}
 	_, section, _ := strings.Cut(page.String(), `id="severity">`)
@@ -34,7 +34,7 @@ func severityOf(t *testing.T, s *engine.Scenario) string {
 // drawnAt returns a line for each item of the diagram at a step, as "client Read: KEY_NOT_FOUND", and one for each
 // violated property.
 func drawnAt(at address.Address, step int) string {
-	run := engine.Replay(at.Setup.Machine(), at.Schedule).Ended()
+	run := engine.Replay(at.Setup.Machine(), at.Schedule).Finalized()
 	drawing, _ := run.Scene(step)
 	var lines []string
 	for _, node := range drawing.Nodes {
@@ -45,7 +45,7 @@ func drawnAt(at address.Address, step int) string {
 			}
 		}
 	}
-	for _, v := range run.Broken(step) {
+	for _, v := range run.Violations(step) {
 		lines = append(lines, "violates "+v.Property)
 	}
 	if step > 0 {
@@ -145,7 +145,7 @@ func TestUnsupportedImpactHasNoLink(t *testing.T) {
 		"impact: diverge; preset report\nimpact: verge; preset reverse": "overlap",
 	} {
 		s.Severity = "The OMs diverge."
-		s.Answer = strings.ReplaceAll(statement, "; ", "\n  ")
+		s.AnswerText = strings.ReplaceAll(statement, "; ", "\n  ")
 		section := severityOf(t, s)
 		wantsLink := mistake == "" || mistake == "overlap"
 		if got := impactLinks.MatchString(section); got != wantsLink {
@@ -181,7 +181,7 @@ func TestFollowUpOf17579HasARun(t *testing.T) {
 		t.Errorf("%s shows:\n%s\nwant om2=term-check-laf-reject and \"client Read: found\"", at, drawnAt(at, at.Step))
 	}
 	patched := engine.Replay(patch.With(at.Setup).Machine(), at.Schedule)
-	if fix.Violates(patched, "fresh-allow-follower") != fix.Yes || points[i].IsReal() {
+	if assess.Violates(patched, "fresh-allow-follower") != assess.Yes || points[i].IsReal() {
 		t.Errorf("the patch alone passes %s, or the evidence is %q, want a violation of fresh-allow-follower and no real run",
 			at, evidenceOf(points[i]))
 	}

@@ -7,17 +7,17 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/answer"
+	"interleave/engine/patchspec"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict/patch"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // A pointList renders points with their evidence.
 type pointList struct {
 	scenario *engine.Scenario
-	links    *places.Places // nil if the points do not link to their runs
-	idPrefix string         // begins the ID of each group, since a page may have several lists
+	links    *urls.URLs // nil if the points do not link to their runs
+	idPrefix string     // begins the ID of each group, since a page may have several lists
 }
 
 // An answerLine has the points of one group.
@@ -50,7 +50,7 @@ func (l answerLine) sharedBuild() string {
 // sentenceOf returns the words of a point as they stand on a page.
 func sentenceOf(s *engine.Scenario, p patch.Point) string {
 	says := cmp.Or(p.Says, string(p.Topic)) // a line without a colon has only a topic, which its doubt explains
-	headingTells := p.Group.Mention == patch.NotInTicket || p.Topic == answer.Finds
+	headingTells := p.Group.Mention == patch.NotInTicket || p.Topic == patchspec.Finds
 	if p.IsNew() && !headingTells {
 		says += " (not in the " + patch.Ticket(s) + ")"
 	}
@@ -78,7 +78,7 @@ func describeEvidence(p patch.Point, all []string) string {
 	if stated := p.Value("evidence"); stated != "" {
 		return sentences.Capitalize(stated)
 	}
-	addsToRealRun := p.Method != patch.ByReplay && p.Topic == answer.Fixes
+	addsToRealRun := p.Method != patch.ByReplay && p.Topic == patchspec.Fixes
 	if p.Method != "" && (!p.IsReal() || addsToRealRun) {
 		all = append(all, "model: "+string(p.Method))
 	}

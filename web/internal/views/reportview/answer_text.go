@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/answer"
-	"interleave/engine/explore/rollout"
+	"interleave/engine/explore/checkplan"
 	"interleave/engine/export/wiki"
+	"interleave/engine/patchspec"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict/patch"
 	"interleave/web/internal/page"
@@ -68,7 +68,7 @@ func (c comment) String() string {
 		parts = append(parts,
 			c.formatStanding(sentences.StandingOfPatch(s))+"\n",
 			c.formatTable(),
-			c.formatParagraph("", signsLegend+explainSigns(c.Grid, rollout.PatchColumn+1)),
+			c.formatParagraph("", signsLegend+explainSigns(c.Grid, checkplan.PatchColumn+1)),
 			c.formatParagraph("", describeTogether(c.Grid)),
 			c.formatFixes(followUpsTitle, followUpLines(c.Grid)),
 			c.formatFixes(alternativesTitle, alternativeLines(c.Grid)),
@@ -111,7 +111,7 @@ func (m ticketMarkup) formatStanding(s sentences.Standing) string {
 // formatTable returns the first view of Check.
 func (c comment) formatTable() string {
 	s := c.Scenario
-	titles := []string{failureColumn, nameColumn(c.Grid, rollout.UnpatchedColumn), nameColumn(c.Grid, rollout.PatchColumn), closerColumn}
+	titles := []string{failureColumn, nameColumn(c.Grid, checkplan.UnpatchedColumn), nameColumn(c.Grid, checkplan.PatchColumn), closerColumn}
 	if !hasClosers(c.Grid) {
 		titles = titles[:len(titles)-1]
 	}
@@ -216,10 +216,10 @@ func (c comment) formatPoints() (text string) {
 // commentedPoints returns the points of a comment, sorted by their groups. A note on what the patch fixes joins those.
 func (a reportAnswer) commentedPoints() (all []patch.Point) {
 	for _, p := range a.Points {
-		if p.IsFurtherCase() || p.Topic == answer.FollowUp || p.Kind() == answer.Note && p.Value("short") == "" {
+		if p.IsFurtherCase() || p.Topic == patchspec.FollowUp || p.Kind() == patchspec.Note && p.Value("short") == "" {
 			continue
 		}
-		if p.Group.Effect == patch.Note && p.Topic == answer.Fixes && p.Doubt == "" {
+		if p.Group.Effect == patch.Note && p.Topic == patchspec.Fixes && p.Doubt == "" {
 			p.Group.Effect = patch.Fixed
 		}
 		all = append(all, p)

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"interleave/engine/address"
-	"interleave/engine/answer"
-	"interleave/engine/report/fix"
+	"interleave/engine/patchspec"
+	"interleave/engine/report/assess"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/hdds17458"
@@ -22,7 +22,7 @@ func TestTextWithoutLinkReplaysNewFindings(t *testing.T) {
 		a := answerOf(t, s)
 		var want []string
 		for _, p := range a.Points {
-			if p.IsNew() && p.HasRun() && !p.IsFurtherCase() && (p.Kind() != answer.Note || p.Value("short") != "") {
+			if p.IsNew() && p.HasRun() && !p.IsFurtherCase() && (p.Kind() != patchspec.Note || p.Value("short") != "") {
 				want = append(want, p.Run.String())
 			}
 		}
@@ -58,7 +58,7 @@ func TestTextListsNoteOnFixAsFixed(t *testing.T) {
 func TestText(t *testing.T) {
 	s := hdds17458.Scenario()
 	s.Compared = ""
-	s.Answer = "reproduced: a [b|c] *d*\n  preset report\nfixes: e\n  preset reverse\n"
+	s.AnswerText = "reproduced: a [b|c] *d*\n  preset report\nfixes: e\n  preset reverse\n"
 	a := answerOf(t, s)
 	const site = "https://example.org/s/hdds-17458/about"
 	for _, c := range []struct {
@@ -77,9 +77,9 @@ func TestText(t *testing.T) {
 }
 
 func TestTextMarksOtherEvidence(t *testing.T) {
-	x := answer.Statement{Says: "x"}
+	x := patchspec.Statement{Says: "x"}
 	for want, p := range map[string]patch.Point{
-		"x":                 {Statement: answer.Statement{Says: "long", Lines: []string{"short x"}}, Real: patch.RealRun{Build: "Ozone 9"}},
+		"x":                 {Statement: patchspec.Statement{Says: "long", Lines: []string{"short x"}}, Real: patch.RealRun{Build: "Ozone 9"}},
 		"x (on Ozone 8)":    {Statement: x, Real: patch.RealRun{Build: "Ozone 8"}},
 		"x (model only)":    {Statement: x},
 		"x (not confirmed)": {Statement: x, Doubt: "no search has ended yet"},
@@ -102,7 +102,7 @@ func TestCommentHasTheEvidenceForAStatedLimit(t *testing.T) {
 
 func TestCommentNamesTheBoundsOfItsSearch(t *testing.T) {
 	for _, s := range reports() {
-		want := jiraMarkup().escape(sentences.Capitalize(fix.Scope(PatchedSetup(s))))
+		want := jiraMarkup().escape(sentences.Capitalize(assess.Scope(PatchedSetup(s))))
 		if text := checkOf(t, s.ID).Share.Jira; want == "" || !strings.Contains(text, want) {
 			t.Errorf("the comment on %s lacks the bounds %q:\n%s", s.ID, want, text)
 		}

@@ -6,7 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/explore/results"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 )
 
 // abstractProof returns the proof on a setup's abstraction. It returns false if the model itself has
@@ -15,7 +15,7 @@ func (v checkView) abstractProof(setup engine.Setup) (results.Proof, bool) {
 	if v.Search(setup).Progress.Violated != "" {
 		return results.Proof{}, false
 	}
-	isViolated := func(a explore.Answer) bool { return a.Verdict == engine.Broken }
+	isViolated := func(a explore.PropertyResult) bool { return a.Verdict == engine.Violated }
 	for _, r := range []explore.Result{v.Search(setup).Result, v.simulationOf(setup).Result} {
 		if r.Complete || r.Panic != nil || slices.ContainsFunc(r.Answers, isViolated) {
 			return results.Proof{}, false
@@ -25,7 +25,7 @@ func (v checkView) abstractProof(setup engine.Setup) (results.Proof, bool) {
 }
 
 // abstractAnswer returns the headline of a setup that is proved on an abstraction.
-func (v checkView) abstractAnswer() (answer fix.Sign, because string, ok bool) {
+func (v checkView) abstractAnswer() (answer assess.Sign, because string, ok bool) {
 	_, ok = v.abstractProof(v.Setup)
 	if !ok {
 		return answer, "", false

@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/explore"
-	"interleave/engine/explore/rollout"
+	"interleave/engine/explore/checkplan"
 )
 
 // This file chooses the setups whose results the Check page reads. Reading one builds a machine and replays its
@@ -48,7 +48,7 @@ func (v checkView) sortedCases() []engine.Setup {
 		if !v.hasOwnVersions(u) {
 			n += 2
 		}
-		if !slices.ContainsFunc(v.Search(u).Result.Answers, func(a explore.Answer) bool { return v.judge(u, a).IsViolation() }) {
+		if !slices.ContainsFunc(v.Search(u).Result.Answers, func(a explore.PropertyResult) bool { return v.judge(u, a).IsViolation() }) {
 			n++
 		}
 		return n
@@ -63,8 +63,8 @@ func (v checkView) sortedCases() []engine.Setup {
 }
 
 // sortedAnswers returns the answers of the page's search, with the violations first.
-func (v checkView) sortedAnswers() []explore.Answer {
-	var violated, others []explore.Answer
+func (v checkView) sortedAnswers() []explore.PropertyResult {
+	var violated, others []explore.PropertyResult
 	for _, a := range v.ownSearch().Result.Answers {
 		if v.judge(v.Setup, a).IsViolation() {
 			violated = append(violated, a)
@@ -94,7 +94,7 @@ func (v checkView) neededSetups() (all []engine.Setup) {
 	upgrades := append(slices.Clone(v.Table.Candidates), v.Table.Patch())
 	for _, setup := range v.declaredSetups() {
 		for _, upgrade := range upgrades {
-			if slices.ContainsFunc(upgrade.Partial(), func(row rollout.Row) bool { return row.Has(setup) }) {
+			if slices.ContainsFunc(upgrade.Partial(), func(row checkplan.Row) bool { return row.Has(setup) }) {
 				all = append(all, setup)
 			}
 		}

@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"interleave/engine/address"
+	"interleave/engine/report/assess"
 	"interleave/engine/report/checktable"
-	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 )
 
@@ -33,7 +33,7 @@ func (v checkView) objectionElsewhere() (o objection, ok bool) {
 		}
 		o.says = "with other settings, a property is violated"
 		o.isAtBound = v.excuseOf(f.Setup, f.Answer).Bound != ""
-		if f.Answer.Found() {
+		if f.Answer.HasSchedule() {
 			o.run = address.Of(f.Setup.Scenario(), f.Setup, f.Answer.Schedule)
 		}
 		return o, true
@@ -42,16 +42,16 @@ func (v checkView) objectionElsewhere() (o objection, ok bool) {
 }
 
 // holdingAnswer returns the headline for a setup in which every property holds.
-func (v checkView) holdingAnswer() fix.Sign {
+func (v checkView) holdingAnswer() assess.Sign {
 	if o, ok := v.objectionElsewhere(); ok {
 		here := sentences.Capitalize(v.passingWords()) + " in these settings."
 		if o.isAtBound {
-			return fix.Sign{Tone: fix.Neutral, Says: here + " With other settings, the search is inconclusive."}
+			return assess.Sign{Tone: assess.Neutral, Says: here + " With other settings, the search is inconclusive."}
 		}
-		if v.Answer.Tone() == fix.Good && v.hasVersionsOf(v.Table.Patched()) { // a failure that it leaves changes no tone
+		if v.Answer.Tone() == assess.Good && v.hasVersionsOf(v.Table.Patched()) { // a failure that it leaves changes no tone
 			return v.allHolds(here + " The patch leaves a failure in other settings.")
 		}
-		return fix.Sign{Mark: "▲", Tone: fix.Warning, Says: here + " But " + o.says + "."}
+		return assess.Sign{Mark: "▲", Tone: assess.Warning, Says: here + " But " + o.says + "."}
 	}
 	says := "Every property holds in this case."
 	for _, f := range v.failuresElsewhere() {
@@ -63,12 +63,12 @@ func (v checkView) holdingAnswer() fix.Sign {
 }
 
 // warnsOfOtherSettings reports whether a headline tells of a violation in other settings than the page's.
-func warnsOfOtherSettings(headline fix.Sign) bool {
-	return headline.Tone == fix.Warning && headline != onlyLatentDefect
+func warnsOfOtherSettings(headline assess.Sign) bool {
+	return headline.Tone == assess.Warning && headline != onlyLatentDefect
 }
 
 // announcedRun returns the run of the violation in other settings, if the headline warns of one.
-func (v checkView) announcedRun(headline fix.Sign) (run address.Address, ok bool) {
+func (v checkView) announcedRun(headline assess.Sign) (run address.Address, ok bool) {
 	if !warnsOfOtherSettings(headline) {
 		return run, false
 	}

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/testdata/clustertest"
@@ -36,7 +36,7 @@ func TestHeadlineLeadsToFailureInOtherSettings(t *testing.T) {
 	}{
 		{
 			name: "the table has the settings",
-			edit: func(s *engine.Scenario) { s.Answer = "table: busy replicas\n  settings load=on" },
+			edit: func(s *engine.Scenario) { s.AnswerText = "table: busy replicas\n  settings load=on" },
 			want: "But with busy replicas, e0 can be lost.",
 		},
 		{
@@ -53,7 +53,7 @@ func TestHeadlineLeadsToFailureInOtherSettings(t *testing.T) {
 			v.Setup, _ = s.Setup("c2=patched")
 
 			answer, _ := v.headlineAndReason()
-			if want := (fix.Sign{Mark: "▲", Tone: fix.Warning, Says: "No order fails in these settings. " + c.want}); answer != want {
+			if want := (assess.Sign{Mark: "▲", Tone: assess.Warning, Says: "No order fails in these settings. " + c.want}); answer != want {
 				t.Errorf("the headline is %+v, want %+v", answer, want)
 			}
 			loaded, _ := s.Setup("c2=patched load=on")
@@ -72,13 +72,13 @@ func TestHeadlineLeadsToFailureInOtherSettings(t *testing.T) {
 // A failure in settings that the real system cannot have is no warning, and the list says why.
 func TestAssumptionIsNoWarning(t *testing.T) {
 	s := modelThatFailsUnderLoad(func(s *engine.Scenario) {
-		s.Answer = "table: busy replicas\n  settings load=on\n  assumes the replicas are idle"
+		s.AnswerText = "table: busy replicas\n  settings load=on\n  assumes the replicas are idle"
 		s.Setups = append(s.Setups, engine.NamedSetup{Name: "loaded", Set: "c2=patched load=on"})
 	})
 	v := searchedView(t, s)
 	v.Setup, _ = s.Setup("c2=patched")
-	if answer, _ := v.headlineAndReason(); answer.Tone != fix.Good {
-		t.Errorf("the headline is %+v, want the tone %q", answer, fix.Good)
+	if answer, _ := v.headlineAndReason(); answer.Tone != assess.Good {
+		t.Errorf("the headline is %+v, want the tone %q", answer, assess.Good)
 	}
 	if !strings.Contains(markupOf(t, v.Fragment()), `<details id="violations" open>`) {
 		t.Error("the list of violations is not open")
@@ -87,7 +87,7 @@ func TestAssumptionIsNoWarning(t *testing.T) {
 
 // The case of the patch itself has the patch's tone, although both of these have failures in other settings.
 func TestCaseOfThePatchHasItsTone(t *testing.T) {
-	for id, want := range map[string]fix.Tone{"hdds-17579": fix.Good, "hdds-16810": fix.Warning} {
+	for id, want := range map[string]assess.Tone{"hdds-17579": assess.Good, "hdds-16810": assess.Warning} {
 		v := checkOf(t, id)
 		if v.failuresElsewhere() == nil {
 			t.Fatalf("%s has no failure in other settings", id)

@@ -8,8 +8,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/explore/rollout"
-	"interleave/engine/report/fix"
+	"interleave/engine/explore/checkplan"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/testdata/clustertest"
@@ -74,7 +74,7 @@ func TestDraftHasQuestionMarksUntilItIsSearched(t *testing.T) {
 			}
 		}
 	}
-	if c := searched.gridView.rows[0].cells[rollout.PatchColumn]; c.Sign != patch.Passes {
+	if c := searched.gridView.rows[0].cells[checkplan.PatchColumn]; c.Sign != patch.Passes {
 		t.Errorf("after the searches: %s, want it to pass", c.label())
 	}
 }
@@ -99,14 +99,14 @@ func TestGridHasNoGreenFill(t *testing.T) {
 func TestFoldsStartOnThePatchWithFailingCasesFirst(t *testing.T) {
 	v := checkOf(t, "hdds-17579")
 	if want := PatchedSetup(v.Setup.Scenario()); v.Setup != want {
-		t.Fatalf("the folds are about %q, want %q", v.Setup.Words(), want.Words())
+		t.Fatalf("the folds are about %q, want %q", v.Setup.Label(), want.Label())
 	}
 	var fails []bool
 	for _, setup := range v.sortedCases() {
 		if setup != patch.With(setup) {
-			t.Errorf("the case %s is listed, want only patched ones", setup.Words())
+			t.Errorf("the case %s is listed, want only patched ones", setup.Label())
 		}
-		failed, _ := fix.CountFailures(v.Search(setup).Result)
+		failed, _ := assess.CountFailures(v.Search(setup).Result)
 		fails = append(fails, failed > 0)
 	}
 	if got := slices.Compact(fails); !slices.Equal(got, []bool{true, false}) {
@@ -140,7 +140,7 @@ func TestAdviceNamesTheFollowUpThatClosesMostAndAddsNothing(t *testing.T) {
 // The first view has no room for the author's notes, so the grid has them, even if it has only two columns.
 func TestEachNoteOfTheAuthorIsShown(t *testing.T) {
 	declared := clustertest.Declaration(clustertest.Options{})
-	declared.Answer = "fixes: x\n  preset report\ntable: On a row.\n  preset report\ntable: On a column.\n  version patched"
+	declared.AnswerText = "fixes: x\n  preset report\ntable: On a row.\n  preset report\ntable: On a column.\n  version patched"
 	views := []checkView{searchedView(t, kit.Ready(declared))}
 	for _, s := range reports() {
 		views = append(views, checkOf(t, s.ID))

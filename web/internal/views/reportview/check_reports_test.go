@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/answer"
-	"interleave/engine/report/fix"
+	"interleave/engine/patchspec"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict/patch"
 )
 
@@ -34,7 +34,7 @@ func TestRegressionOf16810BeginsWithAPartialUpgrade(t *testing.T) {
 func TestCellsOf16810NameTheRegression(t *testing.T) {
 	v := checkOf(t, "hdds-16810")
 	for _, row := range rowsOf(v) {
-		if got := row.searched[0]; got.Tone == fix.Good || got.Mark != "✕" && !strings.Contains(got.Says, "but some do") {
+		if got := row.searched[0]; got.Tone == assess.Good || got.Mark != "✕" && !strings.Contains(got.Says, "but some do") {
 			t.Errorf("%s has %+v, want no good tone, and ✕ or an exception", row.name, got)
 		}
 	}
@@ -66,7 +66,7 @@ func TestFailureWithoutAnAssumptionIsNoCross(t *testing.T) {
 func TestCostsNameTheWrites(t *testing.T) {
 	for _, id := range []string{"hdds-17458", "hdds-17579"} {
 		points := checkOf(t, id).Answer.Points
-		cost := points[slices.IndexFunc(points, func(p patch.Point) bool { return p.Kind() == answer.Cost })]
+		cost := points[slices.IndexFunc(points, func(p patch.Point) bool { return p.Kind() == patchspec.Cost })]
 		for _, words := range []string{cost.Says, cost.Short(), cost.Brief()} {
 			if !strings.Contains(words, "write") {
 				t.Errorf("%s: the cost reads %q, want it to mention writes", id, words)
@@ -87,7 +87,7 @@ func TestRollingUpgradeOf16810IsAStatedLimit(t *testing.T) {
 // The recording of the wait hands over no later entry, so it cannot show that later writes wait.
 func TestLaterWritesOf17458WaitInTheModelOnly(t *testing.T) {
 	points := checkOf(t, "hdds-17458").Answer.Points
-	cost := points[slices.IndexFunc(points, func(p patch.Point) bool { return p.Kind() == answer.Cost })]
+	cost := points[slices.IndexFunc(points, func(p patch.Point) bool { return p.Kind() == patchspec.Cost })]
 	for _, words := range []string{cost.Says, cost.Short(), cost.Brief()} {
 		if _, later, _ := strings.Cut(words, "later write"); !strings.Contains(later, "(model only)") {
 			t.Errorf("%q has the evidence %q, want \"(model only)\" after \"later write\" in those words", words, evidenceOf(cost))
@@ -99,8 +99,8 @@ func TestLaterWritesOf17458WaitInTheModelOnly(t *testing.T) {
 func TestOverlapOf16832IsAnotherBug(t *testing.T) {
 	const preset = "limit-bootstrap"
 	v := checkOf(t, "hdds-16832")
-	if tone := v.Answer.Tone(); tone != fix.Good {
-		t.Errorf("the patch has the tone %v, want %v", tone, fix.Good)
+	if tone := v.Answer.Tone(); tone != assess.Good {
+		t.Errorf("the patch has the tone %v, want %v", tone, assess.Good)
 	}
 	rows := v.Answer.RowsWith(patch.OtherBug)
 	if len(rows) != 1 {

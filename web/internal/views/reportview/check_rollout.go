@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/explore/rollout"
+	"interleave/engine/explore/checkplan"
+	"interleave/engine/report/assess"
 	"interleave/engine/report/checktable"
-	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict/patch"
 	"interleave/web/internal/page"
@@ -33,7 +33,7 @@ func (v checkView) patchAdvice() (advice remark) {
 	advice.more = v.Table.Remark
 	for _, row := range v.Answer.RowsWith(patch.Regression) {
 		if row.Nodes != nil {
-			advice.says = noRollingUpgrade + ": " + sentences.Spell(v.Setup.Scenario(), row.Name) + "."
+			advice.says = noRollingUpgrade + ": " + sentences.HumanizeSettings(v.Setup.Scenario(), row.Name) + "."
 			advice.href = v.counterexampleURL(row.Patched())
 			advice.isWarning = true
 			advice.more = page.JoinNonEmpty(" ", describeSharers(v.Answer.Grid, row), advice.more)
@@ -47,10 +47,10 @@ func (v checkView) patchAdvice() (advice remark) {
 // describeSharers names the other fixes with which a partial upgrade has the regression of a row too, or returns "".
 // Without that, they would look safer than the patch.
 func describeSharers(g patch.Grid, row patch.Row) string {
-	others := g.Columns[rollout.PatchColumn+1:]
+	others := g.Columns[checkplan.PatchColumn+1:]
 	var sharers []string
 	for i, column := range others {
-		if row.Cells[rollout.PatchColumn+1+i].Sign.IsRegression() {
+		if row.Cells[checkplan.PatchColumn+1+i].Sign.IsRegression() {
 			sharers = append(sharers, column.Title)
 		}
 	}
@@ -58,15 +58,15 @@ func describeSharers(g patch.Grid, row patch.Row) string {
 	case 0:
 		return ""
 	case 1:
-		return "The fix " + fix.QuoteProperties(sharers) + " shares this problem."
+		return "The fix " + assess.QuoteProperties(sharers) + " shares this problem."
 	case len(others):
 		return "The other fixes share this problem."
 	}
-	return "The fixes " + fix.QuoteProperties(sharers) + " share this problem."
+	return "The fixes " + assess.QuoteProperties(sharers) + " share this problem."
 }
 
 // candidateAdvice is like patchAdvice, for another fix.
-func (v checkView) candidateAdvice(u rollout.Upgrade) (advice remark) {
+func (v checkView) candidateAdvice(u checkplan.Upgrade) (advice remark) {
 	v.containFailure(func() {
 		if f, ok := v.Table.MixedFailure(u, v.searchResultOf); ok {
 			advice = remark{says: noRollingUpgrade + ": only with mixed versions, " + v.describeFinding(f) + ".", isWarning: true}
@@ -84,7 +84,7 @@ func (v checkView) candidateAdvice(u rollout.Upgrade) (advice remark) {
 // describeNeededNodes returns a sentence on the nodes that need a fix, or "". When it says that only some nodes need
 // the fix, it also names the bounds of the search. So an author's remark about other settings cannot contradict it.
 // If the table lacks some combinations of nodes, the sentence speaks only for those that it has.
-func (v checkView) describeNeededNodes(u rollout.Upgrade, name string) string {
+func (v checkView) describeNeededNodes(u checkplan.Upgrade, name string) string {
 	if len(u.Nodes) == 1 {
 		return "The table varies only " + u.Nodes[0] + ", so it says nothing about mixed versions."
 	}
@@ -115,15 +115,15 @@ func (v checkView) describeNeededNodes(u rollout.Upgrade, name string) string {
 
 // hasAllCombinations reports whether an upgrade has a row for each set of nodes. With many nodes it does not, and a
 // combination without a row may fail although all similar rows pass.
-func hasAllCombinations(u rollout.Upgrade) bool { return len(u.Sets) == 1<<len(u.Nodes) }
+func hasAllCombinations(u checkplan.Upgrade) bool { return len(u.Sets) == 1<<len(u.Nodes) }
 
 // countCombinations says how many sets of nodes have a row: "12 of 32 combinations".
-func countCombinations(u rollout.Upgrade) string {
+func countCombinations(u checkplan.Upgrade) string {
 	return fmt.Sprintf("%d of %d combinations", len(u.Sets), 1<<len(u.Nodes))
 }
 
 // isEnough reports whether the page knows of no failure, in any settings, once some nodes have a fix.
-func (v checkView) isEnough(u rollout.Upgrade, nodes []string) bool {
+func (v checkView) isEnough(u checkplan.Upgrade, nodes []string) bool {
 	failsElsewhere := func(r patch.Row) bool { return r.Patched().Sign.IsFailure() && r.Group.Effect != patch.OtherBug }
 	if u.Complete().Has(PatchedSetup(v.Setup.Scenario())) && v.Answer.HasPatch() && slices.ContainsFunc(v.Answer.Rows, failsElsewhere) {
 		return false

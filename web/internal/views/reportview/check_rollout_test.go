@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/explore/rollout"
-	"interleave/engine/report/fix"
+	"interleave/engine/explore/checkplan"
+	"interleave/engine/report/assess"
 	"interleave/engine/verdict/patch"
 	"interleave/scenarios/testdata/clustertest"
 )
@@ -53,23 +53,23 @@ func TestAnotherBugDoesNotHideWhichNodeIsEnough(t *testing.T) {
 	if want := "Only om1 "; !strings.HasPrefix(got, want) {
 		t.Errorf("the advice is %q, want it to begin with %q", got, want)
 	}
-	if want := fix.Scope(PatchedSetup(v.Setup.Scenario())); !strings.Contains(got, want) {
+	if want := assess.Scope(PatchedSetup(v.Setup.Scenario())); !strings.Contains(got, want) {
 		t.Errorf("the advice is %q, want it to name the bounds %q", got, want)
 	}
 }
 
 func TestFailureSharedWithThePatchIsNotGreen(t *testing.T) {
 	v := searchedView(t, clustertest.Purge("table: two leader changes; settings elections=2", clustertest.WithoutSecondElection))
-	for name, want := range map[string]fix.Tone{"only om2 and om3": fix.Warning, "all": fix.Warning} {
+	for name, want := range map[string]assess.Tone{"only om2 and om3": assess.Warning, "all": assess.Warning} {
 		if got := rowNamed(t, v, name).searched[0]; got.Tone != want {
 			t.Errorf("%s has %+v, want the tone %q", name, got, want)
 		}
 	}
-	if got := v.gridView.rows[0].cells[rollout.PatchColumn+1]; got.column != "Idempotent purge" || got.Sign != patch.Passes {
+	if got := v.gridView.rows[0].cells[checkplan.PatchColumn+1]; got.column != "Idempotent purge" || got.Sign != patch.Passes {
 		t.Errorf("%q %s, want the idempotent purge to pass", got.column, got.Sign)
 	}
-	if answer := v.Answer.Headline(); answer.Tone != fix.Bad {
-		t.Errorf("the answer is %v, want the tone %v", answer, fix.Bad)
+	if answer := v.Answer.Headline(); answer.Tone != assess.Bad {
+		t.Errorf("the answer is %v, want the tone %v", answer, assess.Bad)
 	}
 }
 

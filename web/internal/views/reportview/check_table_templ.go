@@ -13,7 +13,7 @@ import (
 	"cmp"
 	"strings"
 
-	"interleave/engine/explore/rollout"
+	"interleave/engine/explore/checkplan"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 )
@@ -178,9 +178,9 @@ func (v checkView) patchSection(tables checkTables) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var9 string
-		templ_7745c5c3_Var9, templ_7745c5c3_Err = templruntime.NewAttributeExpression(v.Back.Carry(v.Places.About(v.Setup.Scenario())) + "#evidence").ResolveURL(ctx)
+		templ_7745c5c3_Var9, templ_7745c5c3_Err = templruntime.NewAttributeExpression(v.Back.Carry(v.URLs.About(v.Setup.Scenario())) + "#evidence").ResolveURL(ctx)
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check_table.templ`, Line: 29, Col: 75}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check_table.templ`, Line: 29, Col: 73}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var9)
 		if templ_7745c5c3_Err != nil {
@@ -305,7 +305,7 @@ func (v checkView) boundsNote() templ.Component {
 // candidateSection renders the table of another fix than the patch, and the verdict on that fix.
 //
 //go:noinline
-func (v checkView) candidateSection(id string, candidate rollout.Upgrade, table framedTable) templ.Component {
+func (v checkView) candidateSection(id string, candidate checkplan.Upgrade, table framedTable) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -751,7 +751,7 @@ func (v checkView) tableBody(rows []tableRow) templ.Component {
 // settingsForm renders a choice of versions and settings, which leads to the answer for them.
 //
 //go:noinline
-func (v checkView) settingsForm(rows []rollout.Row) templ.Component {
+func (v checkView) settingsForm(rows []checkplan.Row) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -773,9 +773,9 @@ func (v checkView) settingsForm(rows []rollout.Row) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var36 string
-		templ_7745c5c3_Var36, templ_7745c5c3_Err = templruntime.NewAttributeExpression(v.Places.Path("/s/" + v.Setup.Scenario().ID + "/check")).ResolveURL(ctx)
+		templ_7745c5c3_Var36, templ_7745c5c3_Err = templruntime.NewAttributeExpression(v.URLs.Path("/s/" + v.Setup.Scenario().ID + "/check")).ResolveURL(ctx)
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check_table.templ`, Line: 130, Col: 85}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check_table.templ`, Line: 130, Col: 83}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var36)
 		if templ_7745c5c3_Err != nil {

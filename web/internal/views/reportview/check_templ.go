@@ -12,13 +12,13 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
+	"interleave/engine/report/assess"
 	"interleave/engine/report/checktable"
-	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
 	"interleave/web/internal/searches"
 	"interleave/web/internal/setupwords"
+	"interleave/web/internal/urls"
 )
 
 // Document renders the whole page.
@@ -116,7 +116,7 @@ func (v checkView) Fragment() templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.ReportBar(v.Frame, places.Report(v.Places, v.Addressed, page.SectionCheck, nil)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.ReportBar(v.Frame, urls.Report(v.URLs, v.Addressed, page.SectionCheck, nil)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -527,9 +527,9 @@ func (v checkView) ownCase() templ.Component {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var23 string
-			templ_7745c5c3_Var23, templ_7745c5c3_Err = templruntime.NewAttributeExpression(v.Places.Href(address.Of(v.Setup.Scenario(), v.Setup, nil))).ResolveURL(ctx)
+			templ_7745c5c3_Var23, templ_7745c5c3_Err = templruntime.NewAttributeExpression(v.URLs.Href(address.Of(v.Setup.Scenario(), v.Setup, nil))).ResolveURL(ctx)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check.templ`, Line: 98, Col: 73}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check.templ`, Line: 98, Col: 71}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var23)
 			if templ_7745c5c3_Err != nil {
@@ -544,7 +544,7 @@ func (v checkView) ownCase() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if failures := v.failuresElsewhere(); len(failures) > 0 && answer.Tone != fix.Bad && v.ownSearch().HasResult {
+		if failures := v.failuresElsewhere(); len(failures) > 0 && answer.Tone != assess.Bad && v.ownSearch().HasResult {
 			templ_7745c5c3_Err = v.violationList(failures, !warnsOfOtherSettings(answer)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -676,7 +676,7 @@ func (v checkView) violationList(failures []checktable.Violation, isOpen bool) t
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if f.Answer.Found() {
+			if f.Answer.HasSchedule() {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 48, "<a class=\"plays\" href=\"")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -848,9 +848,9 @@ func (v checkView) actionButton(name, label, class string) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var37 string
-		templ_7745c5c3_Var37, templ_7745c5c3_Err = templruntime.NewAttributeExpression(v.Places.Path("/s/" + v.Setup.Scenario().ID + "/check")).ResolveURL(ctx)
+		templ_7745c5c3_Var37, templ_7745c5c3_Err = templruntime.NewAttributeExpression(v.URLs.Path("/s/" + v.Setup.Scenario().ID + "/check")).ResolveURL(ctx)
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check.templ`, Line: 157, Col: 71}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check.templ`, Line: 157, Col: 69}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var37)
 		if templ_7745c5c3_Err != nil {
@@ -1327,9 +1327,9 @@ func (v checkView) allCasesTable() templ.Component {
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var64 string
-				templ_7745c5c3_Var64, templ_7745c5c3_Err = templ.JoinStringErrs("being checked again: " + explore.States(s.Progress.States))
+				templ_7745c5c3_Var64, templ_7745c5c3_Err = templ.JoinStringErrs("being checked again: " + explore.FormatStates(s.Progress.States))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check.templ`, Line: 207, Col: 77}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/reportview/check.templ`, Line: 207, Col: 83}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var64))
 				if templ_7745c5c3_Err != nil {
@@ -1619,7 +1619,7 @@ func (v checkView) searchDetails() templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if a.Found() {
+				if a.HasSchedule() {
 					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 126, "<a href=\"")
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err

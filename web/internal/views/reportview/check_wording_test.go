@@ -39,7 +39,7 @@ func TestOwnClaimsDoNotCountAsTheTickets(t *testing.T) {
 // With plain keys, an early write of HDDS-17579 does no damage. The first row is the control.
 func TestRowOfALatentDefectSaysSoOnCheckAndOnRun(t *testing.T) {
 	s := hdds17579.Scenario()
-	s.Answer = "fixes: reads\n  row stale reads\n  preset patched\nfixes: writes\n  row early writes\n  search patched\n  rule write-admission\n"
+	s.AnswerText = "fixes: reads\n  row stale reads\n  preset patched\nfixes: writes\n  row early writes\n  search patched\n  rule write-admission\n"
 	s.VerdictsAreCurrent = true
 	v := checkViewOf(t, s, "")
 	results := searches.NewResults(nil)

@@ -71,7 +71,7 @@ func TestOddDraftsAreJudged(t *testing.T) {
 			if markup := markupOf(t, v.Fragment()); strings.Contains(markup, `id="failure-table"`) != v.Answer.HasPatch() {
 				t.Errorf("Check has a table of failures: %v, want %v", !v.Answer.HasPatch(), v.Answer.HasPatch())
 			}
-			report := aboutView{Places: v.Places, Scenario: s, Answer: v.Answer}
+			report := aboutView{URLs: v.URLs, Scenario: s, Answer: v.Answer}
 			headline := v.Answer.Headline().Says
 			for name, text := range map[string]string{"the Report": wordsOf(t, report.Fragment(), "verdict"), "the comment": v.Share.Markdown} {
 				if !strings.Contains(text, headline) {

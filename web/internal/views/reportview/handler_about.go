@@ -26,9 +26,9 @@ func (h *AboutHandler) AboutPage() http.HandlerFunc {
 	about := func(r *http.Request, sc *engine.Scenario) aboutView {
 		rows, more := h.Pool.Claims(sc)
 		v := aboutView{
-			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "pages.css"),
-			Places: h.Places, Scenario: sc, Answer: h.Answers.of(sc, h.Snapshot(sc)), Rows: rows, More: more,
-			failure: h.pictures.Get(sc, func(sc *engine.Scenario) failurePicture { return drawFailure(h.Places, h.Failures, sc) }),
+			Frame: h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "pages.css"),
+			URLs:  h.URLs, Scenario: sc, Answer: h.Answers.of(sc, h.Snapshot(sc)), Rows: rows, More: more,
+			failure: h.pictures.Get(sc, func(sc *engine.Scenario) failurePicture { return drawFailure(h.URLs, h.Failures, sc) }),
 		}
 		v.severity = plainSeverity(sc)
 		h.Failures.Contain(sc, func() { v.severity = h.severities.Get(sc, newSeverity) })

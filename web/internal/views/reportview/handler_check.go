@@ -53,8 +53,8 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 	report := h.Answers.of(sc, snap)
 	table := patch.Of(sc).Table
 	v := checkView{
-		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "pages.css"),
-		Places: h.Places, Addressed: setup, Setup: setup, Search: snap.Search, Answer: report,
+		Frame: h.Frame(sc.Issue+", does the patch fix it? · Interleave", "pages.css"),
+		URLs:  h.URLs, Addressed: setup, Setup: setup, Search: snap.Search, Answer: report,
 		Table: table, Simulation: snap.WatchSimulation(setup),
 		FaultToggles: h.Replays.FaultToggles,
 		OnPanic:      h.Failures.Record,
@@ -91,7 +91,7 @@ type ticketSearch struct{ scenario *engine.Scenario }
 // ticketRuns returns the report's run with the versions of each row. Concurrent first requests share one
 // computation. If the server is too busy to search, some runs stay pending.
 func (h *CheckHandler) ticketRuns(ctx context.Context, sc *engine.Scenario, table *checktable.Table) ticketRuns {
-	replayed := h.replayedTickets.Get(sc, func(sc *engine.Scenario) ticketRuns { return replayTicket(h.Places, sc, table) })
+	replayed := h.replayedTickets.Get(sc, func(sc *engine.Scenario) ticketRuns { return replayTicket(h.URLs, sc, table) })
 	if !replayed.isPending() {
 		return replayed
 	}
@@ -107,7 +107,7 @@ func (h *CheckHandler) ticketRuns(ctx context.Context, sc *engine.Scenario, tabl
 		return first.(ticketRuns), nil
 	})
 	if err != nil {
-		return replayed.decidedBy(h.Replays.Known())
+		return replayed.decidedBy(h.Replays.CachedOnly())
 	}
 	return searched
 }

@@ -14,11 +14,11 @@ import (
 	"interleave/engine/verdict"
 	"interleave/scenarios/hdds13086"
 	"interleave/scenarios/hdds17458"
-	"interleave/web/internal/failures"
 	"interleave/web/internal/httpx"
-	"interleave/web/internal/places"
+	"interleave/web/internal/paniclog"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/searches"
+	"interleave/web/internal/urls"
 )
 
 // unsearchedHandler returns the handler of a report without stored results. It searches nothing unasked.
@@ -29,13 +29,13 @@ func unsearchedHandler(t *testing.T, s *engine.Scenario) *CheckHandler {
 
 // newCheckHandler returns a handler that starts no search by itself.
 func newCheckHandler(t *testing.T, s *engine.Scenario) *CheckHandler {
-	log := failures.New(slog.New(slog.NewTextHandler(t.Output(), nil)))
+	log := paniclog.New(slog.New(slog.NewTextHandler(t.Output(), nil)))
 	rs := searches.NewResults(log)
 	t.Cleanup(rs.Close)
 	rs.PagesOnly = true
-	p := places.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) })
+	p := urls.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) })
 	return &CheckHandler{
-		Env: &httpx.Env{Places: p, Failures: log}, Pool: rs.Pool, Snapshot: rs.Snapshot, Answers: &Answers{Places: p, Failures: log},
+		Env: &httpx.Env{URLs: p, Failures: log}, Pool: rs.Pool, Snapshot: rs.Snapshot, Answers: &Answers{URLs: p, Failures: log},
 		Replays: replays.New(),
 	}
 }

@@ -6,7 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // Where an impact adjusts its preset, the list of runs offers the same run at the same step.
@@ -16,7 +16,7 @@ func TestListOffersTheRunOfAnImpact(t *testing.T) {
 		{report: "hdds-17579", preset: "linearizable", impact: "leader-only"},
 	} {
 		s := engine.Find(reports(), test.report)
-		p := places.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) })
+		p := urls.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) })
 		var want address.Address
 		for _, part := range newSeverity(s).parts {
 			if part.words == test.impact {

@@ -29,7 +29,7 @@ func testMarksAreTheDifferencesInAllReports(t *testing.T, cases sweep.Portion) {
 			}
 			at := address.Of(c.scenario, setup, events).Beside(compare.Counterpart(setup).Setup)
 			for step := range len(events) {
-				c.checkPage(at.At(step))
+				c.checkPage(at.AtStep(step))
 			}
 			last := c.checkPage(at).position.Last
 			for tail := 1; len(events)+tail <= last; tail++ {

@@ -36,7 +36,7 @@ func openFiles(t *testing.T, files ...recorded.File) *engine.Scenario {
 // renderStep returns the markup of a step of an opened file.
 func renderStep(t *testing.T, s *engine.Scenario, step int) string {
 	reader := newPageReader(t, s)
-	return reader.render(view(reader.pageAt(address.Of(s, s.Default(), s.Run).At(step))))
+	return reader.render(view(reader.pageAt(address.Of(s, s.Default(), s.Run).AtStep(step))))
 }
 
 // filePage returns the page of the last step of some files of package recorded.
@@ -52,7 +52,7 @@ func filePage(t *testing.T, settings, filter string, names ...string) *Page {
 		t.Fatal(err)
 	}
 	a := address.Of(s, setup, s.Run)
-	filtered := a.Looking(a.Look.WithFilter(filter))
+	filtered := a.Looking(a.Display.WithFilter(filter))
 	return newPageReader(t, s).pageAt(filtered)
 }
 
@@ -100,7 +100,7 @@ func TestApplyOnlyReplaysFilesAndChallenges(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, _, err := commands.Applier{}.Apply(from, form) // without a cache or a source, it cannot search
+		got, _, err := commands.Applier{}.Apply(from, form) // without a cache or a backend, it cannot search
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -32,11 +32,11 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	a = h.resolve(a).Asked
-	source := h.Replays.Searching(r.Context(), searches.Wait)
+	backend := h.Replays.Searching(r.Context(), searches.Wait)
 	ctx := context.WithValue(httpx.WithClosedParts(r), unsentKey{}, true)
-	h.newPage(r.WithContext(ctx), source, a) // building the page caches its searches
-	if source.Err() != nil {
-		return source.Err()
+	h.newPage(r.WithContext(ctx), backend, a) // building the page caches its searches
+	if backend.Err() != nil {
+		return backend.Err()
 	}
 	if r.Header.Get("Prefer") == "return=minimal" {
 		h.sendNothing(w, r)
@@ -68,10 +68,10 @@ func (h *Handler) sendStepAhead(w http.ResponseWriter, r *http.Request) error {
 	r = r.WithContext(httpx.WithClosedParts(r))
 	ctx, stopSearching := context.WithCancel(r.Context())
 	defer stopSearching()
-	source := h.Replays.Searching(ctx, searches.Wait)
-	p := h.newPage(r, source, a)
-	if source.Err() != nil {
-		return source.Err()
+	backend := h.Replays.Searching(ctx, searches.Wait)
+	p := h.newPage(r, backend, a)
+	if backend.Err() != nil {
+		return backend.Err()
 	}
 	stopSearching() // the templates get only the results that are known, as they do for a click
 	h.RenderFragment(w, r, at, view(p))

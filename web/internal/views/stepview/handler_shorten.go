@@ -8,8 +8,8 @@ import (
 
 	"interleave/engine/address"
 	"interleave/engine/explore"
-	"interleave/engine/recording"
 	"interleave/engine/sentences"
+	"interleave/engine/traceinfo"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
 	"interleave/web/internal/steprun"
@@ -27,12 +27,12 @@ type violation struct {
 // the property in the step's headline.
 func (h *Handler) findViolation(a address.Address, property string) (violation, error) {
 	a = h.resolve(a).Shown
-	if !recording.Of(a.Scenario).Origin.HasProperties() {
-		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
+	if !traceinfo.Of(a.Scenario).Origin.HasProperties() {
+		return violation{}, &address.ParseError{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: "This file has no properties, so other interleavings cannot be checked."}
 	}
 	if a.Step > steprun.MaxShortenEvents {
-		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
+		return violation{}, &address.ParseError{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: fmt.Sprintf("Runs can be shortened up to %d steps. This one has %d.", steprun.MaxShortenEvents, a.Step)}
 	}
 	run := h.knownRun(a)
@@ -40,10 +40,10 @@ func (h *Handler) findViolation(a address.Address, property string) (violation, 
 	if title := violatedOptionalProperty(run); !ok && title != "" {
 		return violation{}, httpx.NewError(http.StatusOK, "This violation is expected",
 			fmt.Sprintf("Step %d violates “%s”, but this version is not required to satisfy that property.", a.Step, title),
-			page.NavLink{Label: "Back to the step", Href: h.Href(a.At(a.Step))})
+			page.NavLink{Label: "Back to the step", Href: h.Href(a.AtStep(a.Step))})
 	}
 	if !ok {
-		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
+		return violation{}, &address.ParseError{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: fmt.Sprintf("No such property is violated at step %d. Choose a step with a violation.", a.Step)}
 	}
 	return violation{a, name}, nil
@@ -83,19 +83,19 @@ func (h *Handler) shorten(ctx context.Context, a address.Address, property strin
 	if err != nil {
 		return "", err
 	}
-	return h.Href(v.at.Onto(short.Schedule, len(short.Schedule))), nil
+	return h.Href(v.at.BranchTo(short.Schedule, len(short.Schedule))), nil
 }
 
 // alreadyMinimalError returns the page for a run from which no event can be left out, as an error
 // for h.Fail to render. The page says whether the given search has found another, shorter run.
 func (h *Handler) alreadyMinimalError(at address.Address, short explore.Shortened) error {
-	links := []page.NavLink{{Label: "Back to the step", Href: h.Href(at.At(at.Step))}}
+	links := []page.NavLink{{Label: "Back to the step", Href: h.Href(at.AtStep(at.Step))}}
 	switch n := len(short.Shortest); {
 	case short.Least:
 		detail := fmt.Sprintf("All runs with fewer than %d events were checked.", at.Step)
 		return httpx.NewError(http.StatusOK, "There is no shorter counterexample", detail, links...)
 	case n > 0:
-		show := page.NavLink{Label: "Show the shorter run", Href: h.Href(at.Onto(short.Shortest, n))}
+		show := page.NavLink{Label: "Show the shorter run", Href: h.Href(at.BranchTo(short.Shortest, n))}
 		detail := fmt.Sprintf("It violates the same property after %s.", sentences.Count(n, "event", "events"))
 		return httpx.NewError(http.StatusOK, "Another run is shorter", detail, append([]page.NavLink{show}, links...)...)
 	}

@@ -13,9 +13,9 @@ import (
 // the whole run, so that the teacher can return to it. The page ends at the step shown.
 func (h *Handler) VotePage() http.HandlerFunc {
 	build := func(r *http.Request, a address.Address) *Page {
-		in := h.inputs(r, h.Replays.Known(), a)
+		in := h.inputs(r, h.Replays.CachedOnly(), a)
 		in.VotedRun = &a
-		run := in.Run(a.Dropped())
+		run := in.Run(a.Truncated())
 		return h.pageWithLink(r, run, run.Stamped())
 	}
 	return httpx.PageHandler(h.Env, httpx.Page[address.Address]{

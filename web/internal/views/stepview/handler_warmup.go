@@ -19,24 +19,24 @@ func (h *Handler) WarmUpTasks(a address.Address) []warmup.Task {
 		h.Failures.Contain(a.Scenario, func() { h.Runs(a.Scenario) })
 		return nil
 	}
-	draw := func(ctx context.Context) error { return h.discardPage(ctx, h.Replays.Known(), a) }
-	return []warmup.Task{listRuns, draw, h.searchTask(a), h.searchTask(a.At(0))} // a card plays its run from the start
+	draw := func(ctx context.Context) error { return h.discardPage(ctx, h.Replays.CachedOnly(), a) }
+	return []warmup.Task{listRuns, draw, h.searchTask(a), h.searchTask(a.AtStep(0))} // a card plays its run from the start
 }
 
 // searchTask returns the task that runs the searches behind a step page.
 func (h *Handler) searchTask(a address.Address) warmup.Task {
 	return func(ctx context.Context) error {
-		source := h.Replays.Searching(ctx, searches.Wait)
-		if err := h.discardPage(ctx, source, a); err != nil {
+		backend := h.Replays.Searching(ctx, searches.Wait)
+		if err := h.discardPage(ctx, backend, a); err != nil {
 			return err
 		}
-		return source.Err()
+		return backend.Err()
 	}
 }
 
 // discardPage builds and renders the whole page of an address, for nobody.
-func (h *Handler) discardPage(ctx context.Context, source analysis.Source, a address.Address) (err error) {
+func (h *Handler) discardPage(ctx context.Context, backend analysis.Backend, a address.Address) (err error) {
 	r := (&http.Request{URL: &url.URL{}}).WithContext(ctx)
-	h.Failures.Contain(a.Scenario, func() { err = document(h.newPage(r, source, a)).Render(ctx, io.Discard) })
+	h.Failures.Contain(a.Scenario, func() { err = document(h.newPage(r, backend, a)).Render(ctx, io.Discard) })
 	return err
 }

@@ -45,7 +45,7 @@ func testNextAddsNoSecondFault(t *testing.T, cases sweep.Portion) {
 				var faults []address.Address
 				for _, step := range random.Perm(main.Step) {
 					if faults == nil {
-						faults = reader.Faults(main.At(step))
+						faults = reader.Faults(main.AtStep(step))
 					}
 				}
 				if faults == nil {

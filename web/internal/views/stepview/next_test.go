@@ -243,7 +243,7 @@ func checkEndOfNext(t *testing.T, reader pageReader, start address.Address) {
 // decides the first, and package faults the second.
 func checkWait(t *testing.T, r *steprun.Run) {
 	t.Helper()
-	if !steprun.IsElection(r.Next().WayOn.Event) || r.OwnExtendedRun().End != analysis.Well {
+	if !steprun.IsElection(r.Next().WayOn.Event) || r.OwnExtendedRun().End != analysis.OK {
 		return
 	}
 	if got := r.OwnExtendedRun().Ending(nil).Conclusion.WaitsFor; got != "an election" {

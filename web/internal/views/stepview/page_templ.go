@@ -71,9 +71,9 @@ func document(p *Page) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var3 string
-				templ_7745c5c3_Var3, templ_7745c5c3_Err = templruntime.NewAttributeExpression("0; url=" + p.Run.Places().Beside(p.position.Run.Addr(), "ending")).Resolve(ctx)
+				templ_7745c5c3_Var3, templ_7745c5c3_Err = templruntime.NewAttributeExpression("0; url=" + p.Run.URLs().Beside(p.position.Run.Addr(), "ending")).Resolve(ctx)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/stepview/page.templ`, Line: 26, Col: 116}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/stepview/page.templ`, Line: 26, Col: 114}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var3)
 				if templ_7745c5c3_Err != nil {
@@ -556,7 +556,7 @@ func sidePanel(p *Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = sidepanel.Switches(len(p.Runs) > 1, p.Run.Offers(steprun.WithVariables)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = sidepanel.Switches(len(p.Runs) > 1, p.Run.Offers(steprun.FeatureVariables)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -615,7 +615,7 @@ func paneTabs(p *Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if p.Tabs.Open() == sidepanel.StoryTabID && !p.Run.Addr().Look.Diagram {
+		if p.Tabs.Open() == sidepanel.StoryTabID && !p.Run.Addr().Display.Diagram {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 35, " checked")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -625,7 +625,7 @@ func paneTabs(p *Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if p.Tabs.Open() != sidepanel.StoryTabID || p.Run.Addr().Look.Diagram {
+		if p.Tabs.Open() != sidepanel.StoryTabID || p.Run.Addr().Display.Diagram {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 37, " checked")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

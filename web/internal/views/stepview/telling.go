@@ -3,8 +3,8 @@ package stepview
 import (
 	"interleave/engine"
 	"interleave/engine/render/commentary"
+	"interleave/engine/report/assess"
 	"interleave/engine/report/credit"
-	"interleave/engine/report/fix"
 	"interleave/web/internal/setupwords"
 )
 
@@ -23,8 +23,8 @@ type Telling struct {
 // Telling returns the words of the page's first run.
 func (p *Page) Telling() Telling {
 	r := p.Run
-	t := Telling{Banner: p.Headline.Banner(), Step: r.Addr().Step, MayExplain: !r.Addr().Left.IsSet()}
-	t.Credit = credit.OfRun(r.Addr().Alone(r.IsSecond())).String()
+	t := Telling{Banner: p.Headline.Banner(), Step: r.Addr().Step, MayExplain: !r.Addr().FromChapter.IsSet()}
+	t.Credit = credit.OfRun(r.Addr().SingleRun(r.IsSecond())).String()
 	if r.Addr().Step > 0 {
 		t.Actor = r.Trace().Event(r.Addr().Step).Component
 	}
@@ -33,7 +33,7 @@ func (p *Page) Telling() Telling {
 		t.Story = &story
 		t.Settings = setupwords.Line(setupwords.Settings(r.Setup(), r.Addr().Scenario.Default()))
 	}
-	if ticket, _, err := r.Addr().Scenario.Preset(engine.ReportPresetName); err == nil && fix.Settings(r.Setup(), ticket) == "" {
+	if ticket, _, err := r.Addr().Scenario.Preset(engine.ReportPresetName); err == nil && assess.Settings(r.Setup(), ticket) == "" {
 		t.Settings = ""
 	}
 	return t

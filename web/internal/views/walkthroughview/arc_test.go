@@ -40,17 +40,19 @@ func eachArc(t *testing.T, check func(t *testing.T, s *engine.Scenario, whole *w
 }
 
 // sharesVersions reports whether each component of a part runs the version that it has in one of the setups.
-func sharesVersions(p walkthrough.Part, setups ...engine.Setup) bool {
-	return !slices.ContainsFunc(p.At.Scenario.Switches, func(sw engine.Switch) bool {
-		return sw.Version && !slices.ContainsFunc(setups, func(u engine.Setup) bool { return u.Is(sw.Key, p.At.Setup.Get(sw.Key)) })
+func sharesVersions(p walkthrough.NarratedState, setups ...engine.Setup) bool {
+	return !slices.ContainsFunc(p.Address.Scenario.Switches, func(sw engine.Switch) bool {
+		return sw.Version && !slices.ContainsFunc(setups, func(u engine.Setup) bool { return u.Is(sw.Key, p.Address.Setup.Get(sw.Key)) })
 	})
 }
 
-func isUnpatched(p walkthrough.Part) bool { return sharesVersions(p, p.At.Scenario.Default()) }
+func isUnpatched(p walkthrough.NarratedState) bool {
+	return sharesVersions(p, p.Address.Scenario.Default())
+}
 
-func isPatched(p walkthrough.Part) bool {
-	patched, _ := p.At.Scenario.Named("patched")
-	return !isUnpatched(p) && sharesVersions(p, p.At.Scenario.Default(), patched)
+func isPatched(p walkthrough.NarratedState) bool {
+	patched, _ := p.Address.Scenario.Named("patched")
+	return !isUnpatched(p) && sharesVersions(p, p.Address.Scenario.Default(), patched)
 }
 
 // gridMarks returns the marks of a chapter's experiment, in the form of an [arc].
@@ -80,14 +82,14 @@ func TestArc(t *testing.T) {
 			switch {
 			case l.index == 0 && !fails(l):
 				t.Error("the walkthrough does not begin with its failure")
-			case l.index == 1 && (fails(l) || !isUnpatched(l.Shown) || l.Shown.At.Step == 0):
+			case l.index == 1 && (fails(l) || !isUnpatched(l.Shown) || l.Shown.Address.Step == 0):
 				t.Errorf("%s does not show the unpatched code working", l.Name)
 			case l.Experiment != nil && l.isTurnPending():
 				grids = append(grids, gridMarks(l))
 			case l.Summary && !showsFailureAbovePatch(l):
 				t.Error("the summary does not show the failure above a patched run without it")
 			case l.shownTrial() != nil && l.shownTrial().Mark != "✕" && fails(l):
-				t.Errorf("%s does not fail, but its picture marks a failure", l.at)
+				t.Errorf("%s does not fail, but its picture marks a failure", l.addr)
 			}
 		}
 		if want := arcs[s.ID]; whole.Main() != want.chapters || !slices.Equal(grids, []string{want.finds, want.fixes}) {
@@ -156,7 +158,7 @@ func TestArcOutlinesAtMostTwo(t *testing.T) {
 			n := len(outline.FindAllString(diagramHTML(t, l), -1))
 			total += n
 			if n > 2 {
-				t.Errorf("%s outlines %d places, want at most 2", l.at, n)
+				t.Errorf("%s outlines %d places, want at most 2", l.addr, n)
 			}
 		}
 		if total == 0 {
@@ -177,7 +179,7 @@ func TestArcWordsHaveTargets(t *testing.T) {
 				for key := range strings.FieldsSeq(m[2]) {
 					total++
 					if !regexp.MustCompile(`data-` + attribute + `="([^"]* )?` + regexp.QuoteMeta(key) + `[ "]`).MatchString(html) {
-						t.Errorf("%s points at %s, which is not drawn", l.at, key)
+						t.Errorf("%s points at %s, which is not drawn", l.addr, key)
 					}
 				}
 			}
@@ -199,7 +201,7 @@ func TestArcOutlinesHaveWords(t *testing.T) {
 			for _, n := range l.newDiagram().Scene.Nodes {
 				for _, p := range n.Places {
 					if l.shownPart().Outlines(n, p) && !pointsAt(text, n, p) {
-						t.Errorf("%s outlines %s of %s, at which no words point", l.at, p.Title, n.Key)
+						t.Errorf("%s outlines %s of %s, at which no words point", l.addr, p.Title, n.Key)
 					}
 				}
 			}

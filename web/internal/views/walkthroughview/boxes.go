@@ -16,10 +16,10 @@ func labelledNodes(c walkthrough.Chapter) map[string]bool {
 			labelled[key] = c.Move.Rival() == nil
 		}
 	}
-	for _, part := range allParts(c) {
-		setup := part.At.Setup
-		for step := range part.At.Step + 1 {
-			drawing, _ := part.Trace().Scene(step)
+	for _, narrated := range allParts(c) {
+		setup := narrated.Address.Setup
+		for step := range narrated.Address.Step + 1 {
+			drawing, _ := narrated.Trace().Scene(step)
 			for _, n := range drawing.Nodes {
 				hasStanding := n.Role != "" || n.Condition != scene.Running || n.Paused != ""
 				hasVersion := versionOf(setup, n.Key).label != "" || setupwords.MayUpgrade(setup, n.Key)

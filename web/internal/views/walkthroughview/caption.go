@@ -11,7 +11,7 @@ import (
 )
 
 // isAtRest reports whether a chapter of a walkthrough shows the end of its steps.
-func (ch shownChapter) isAtRest() bool { return !ch.at.HasStep && !ch.isReaderNote() }
+func (ch shownChapter) isAtRest() bool { return !ch.addr.HasStep && !ch.isReaderNote() }
 
 // captionsShownStep reports whether the event of the step shown is the caption of the diagram. That is so in a reader's
 // note, and while a chapter's steps play, but only if the diagram draws the event's node.
@@ -49,7 +49,7 @@ func (ch shownChapter) captionedStep() int {
 		if !ch.changesPicture(run, step) && !ch.isAlteredByPatch(step) {
 			continue
 		}
-		if strings.HasPrefix(ch.Title, ch.at.Scenario.TitleOf(run.Event(step).Component)+" ") {
+		if strings.HasPrefix(ch.Title, ch.addr.Scenario.TitleOf(run.Event(step).Component)+" ") {
 			return step
 		}
 		lastChange = max(lastChange, step)
@@ -67,13 +67,13 @@ func (ch shownChapter) captionedStep() int {
 // isAlteredByPatch reports whether a step that changes nothing drawn goes differently without the patch: it has other
 // words there, or changes the picture. Such a step is the point of its chapter, as "d3 keeps BCSID 0" is.
 func (ch shownChapter) isAlteredByPatch(step int) bool {
-	part := ch.shownPart()
-	setup, ok := compare.WithRole(part.At.Setup, engine.SetupUnpatched)
-	if !ok || setup == part.At.Setup {
+	narrated := ch.shownPart()
+	setup, ok := compare.WithRole(narrated.Address.Setup, engine.SetupUnpatched)
+	if !ok || setup == narrated.Address.Setup {
 		return false
 	}
-	unpatched := ch.Replays.Replay(setup, part.At.Schedule)
-	hasOtherWords := unpatched.Words(step).Sentence != part.Trace().Words(step).Sentence
+	unpatched := ch.Replays.Replay(setup, narrated.Address.Schedule)
+	hasOtherWords := unpatched.Words(step).Sentence != narrated.Trace().Words(step).Sentence
 	return hasOtherWords || ch.changesPicture(unpatched, step)
 }
 
@@ -92,15 +92,15 @@ type content struct {
 
 // drawnContents returns all that the chapter would draw of a step of a run, without highlights.
 func (ch shownChapter) drawnContents(run engine.Trace, step int) (all []content) {
-	part := ch.shownPart()
+	narrated := ch.shownPart()
 	drawing, ok := run.Scene(step)
 	if !ok {
-		drawing = diagram.New(ch.at.Scenario, run, step, step).Scene
+		drawing = diagram.New(ch.addr.Scenario, run, step, step).Scene
 	}
 	for _, n := range ch.onlyDrawnParts(drawing).Nodes {
 		all = append(all, content{node: n.Key, text: n.Role, sub: n.Paused, state: string(n.Condition)})
 		for _, p := range n.Places {
-			if part.IsBlank(n, p) {
+			if narrated.IsBlank(n, p) {
 				continue
 			}
 			all = append(all, content{node: n.Key, place: p.ID(), text: p.Hint, sub: p.Cover.Label})
@@ -108,7 +108,7 @@ func (ch shownChapter) drawnContents(run engine.Trace, step int) (all []content)
 				all = append(all, content{n.Key, p.ID(), item.Text, item.Sub, item.State, item.Look})
 			}
 			for _, m := range p.Marks {
-				if !part.IsBlankMark(m) {
+				if !narrated.IsBlankMark(m) {
 					all = append(all, content{node: n.Key, place: p.ID(), text: m.Label})
 				}
 			}

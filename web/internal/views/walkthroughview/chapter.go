@@ -25,15 +25,15 @@ import (
 	"interleave/engine/render/diagram"
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/steprun"
+	"interleave/web/internal/urls"
 	"interleave/web/internal/views/stepview"
 )
 
 // View holds the dependencies that all pages of a walkthrough share.
 type View struct {
-	Places   *places.Places
+	URLs     *urls.URLs
 	Replays  *replays.Cache
 	Course   []walkthrough.CoursePart // the walkthroughs in their order
 	Lectures []*walkthrough.Lecture   // including those with a mistake
@@ -54,26 +54,26 @@ type Page struct {
 func (v View) chapter(whole *walkthrough.Walkthrough, at address.Chapter, link func(string) string, short page.ShortForm) Page {
 	l := v.newShownChapter(whole, at)
 	state := l.shownState()
-	state.Left = l.returnAddress()
-	run := steprun.Replay(v.Places, v.Replays, state)
+	state.FromChapter = l.returnAddress()
+	run := steprun.Replay(v.URLs, v.Replays, state)
 	shared := withoutProgress(at) // whoever opens the shared link makes their own predictions
 	if !l.isReaderNote() {        // each note has a digest of its own
 		shared.Digest = l.digest()
 	}
 	p := Page{Chapter: stepview.Chapter(run, link(l.addressURL(shared)), short), chapter: l, diagram: l.newDiagram()}
 	p.chapter.names = l.drawnNames(p.diagram.Scene)
-	p.Stepping = v.Places.Href(state)
-	p.Report = places.Report(v.Places, state.Setup, page.SectionWalkthrough, map[page.Section]string{page.SectionStep: p.Stepping})
+	p.Stepping = v.URLs.Href(state)
+	p.Report = urls.Report(v.URLs, state.Setup, page.SectionWalkthrough, map[page.Section]string{page.SectionStep: p.Stepping})
 	if l.lecture != nil { // Check and Report lead back into the lecture
 		here := map[page.Section]string{page.SectionStep: p.Stepping, page.SectionWalkthrough: l.chapterURL(l.Chapter)}
 		back := page.Return{Href: p.Stepping, Query: state.Query()}
-		p.Report = places.Report(v.Places, state.Setup, page.SectionWalkthrough, here).Leaving(back, page.SectionCheck, page.SectionReport)
+		p.Report = urls.Report(v.URLs, state.Setup, page.SectionWalkthrough, here).Leaving(back, page.SectionCheck, page.SectionReport)
 	}
 	alone := run.Stamped()
-	alone.Left = address.Chapter{}
+	alone.FromChapter = address.Chapter{}
 	alone = alone.Stamped(alone.Digest) // stamp it again, because a stamp records the link's length, which has changed
 	p.Share.What = "This chapter"
-	p.Share.State = link(v.Places.Href(alone))
+	p.Share.State = link(v.URLs.Href(alone))
 	p.Summary = l.plainNarration() // for link previews
 	if label := kindLabel(whole); label != "" {
 		p.Issue = label
@@ -114,13 +114,13 @@ func (ch shownChapter) screenReaderText() string {
 		return ch.answerAnnouncement()
 	case ch.isTurnDone():
 		return ch.plainNarration()
-	case ch.at.Guess != "" && ch.Move.Rival() != nil:
+	case ch.addr.Guess != "" && ch.Move.Rival() != nil:
 		return "Now choose the order."
-	case ch.at.Guess != "":
+	case ch.addr.Guess != "":
 		return "Now find out: " + stripTags(ch.renderInline(ch.Move.Text, ch.Before))
 	}
 	if ch.beginsBug() {
-		return page.Announcement(bugLabel(ch.lecture, ch.stop().Bug) + ": " + withFullStop(ch.at.Scenario.Title))
+		return page.Announcement(bugLabel(ch.lecture, ch.stop().Bug) + ": " + withFullStop(ch.addr.Scenario.Title))
 	}
 	return page.Announcement(ch.chapterNumberLabel() + ": " + withFullStop(ch.Title))
 }
@@ -131,7 +131,7 @@ func (p Page) scriptAttributes() templ.Attributes {
 	a := templ.Attributes{
 		"data-run":        p.Stepping,
 		"data-chapter":    l.Name,
-		"data-way":        l.at.HasStep,
+		"data-way":        l.addr.HasStep,
 		"data-experiment": l.Experiment != nil,
 		"data-trial":      l.shownTrial() != nil || l.votedTrial() != nil,
 		"data-narrated":   !l.isReaderNote() && l.drawsRun(),
@@ -163,14 +163,14 @@ func (ch shownChapter) stepSentence(step int) string {
 
 // stepURL returns the address of a step of the chapter's run on the step page.
 func (ch shownChapter) stepURL(step int) string {
-	at := ch.shownPart().At.At(step)
-	at.Left = ch.returnAddress()
-	return ch.Places.Href(at)
+	at := ch.shownPart().Address.AtStep(step)
+	at.FromChapter = ch.returnAddress()
+	return ch.URLs.Href(at)
 }
 
 // answerLeadIn returns the words before the correct answer, which say whether the reader was right.
 func (ch shownChapter) answerLeadIn() string {
-	switch ch.at.Answer {
+	switch ch.addr.Answer {
 	case ch.Ask.Answer().Key:
 		return "Right. The answer is:"
 	case address.Revealed:
@@ -182,7 +182,7 @@ func (ch shownChapter) answerLeadIn() string {
 // wrongChoice returns the wrong answer that the reader has given. ok is false for a right one, or
 // none.
 func (ch shownChapter) wrongChoice() (said walkthrough.Choice, ok bool) {
-	said, ok = ch.Ask.Choose(ch.at.Answer)
+	said, ok = ch.Ask.Choose(ch.addr.Answer)
 	return said, ok && !said.Right
 }
 

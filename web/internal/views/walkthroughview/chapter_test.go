@@ -13,8 +13,8 @@ import (
 	"interleave/engine/teach/walkthrough"
 	"interleave/scenarios/hdds17458"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
+	"interleave/web/internal/urls"
 )
 
 // walkthroughs returns a function that opens a chapter of the walkthrough for tests.
@@ -33,7 +33,7 @@ func walkthroughsIn(t *testing.T, stories fs.FS) func(chapter string) shownChapt
 	}
 	all := []*engine.Scenario{&s}
 	fail := func(f *engine.Panic) { t.Error(f) }
-	view := View{Places: places.New("", all, fail), Replays: replays.New(), OnPanic: fail, pictures: &knownPictures}
+	view := View{URLs: urls.New("", all, fail), Replays: replays.New(), OnPanic: fail, pictures: &knownPictures}
 	return func(chapter string) shownChapter {
 		path, query, _ := strings.Cut(chapter, "?")
 		at, err := address.ParseChapter(all, "/s/hdds-17458/walk/"+path, query)
@@ -133,9 +133,9 @@ func TestVersionLabel(t *testing.T) {
 // TestWalkthroughWithoutFile plays a walkthrough that is built at run time.
 func TestWalkthroughWithoutFile(t *testing.T) {
 	l := walkthroughs(t)("harm")
-	run := l.Shown.At
+	run := l.Shown.Address
 	built := &walkthrough.Walkthrough{Title: "Notes", Chapters: []walkthrough.Chapter{
-		{About: walkthrough.About{Name: "one"}, N: 1, Title: "One", Shown: walkthrough.NewPart(run.At(3), "First.")},
+		{About: walkthrough.About{Name: "one"}, N: 1, Title: "One", Shown: walkthrough.NewPart(run.AtStep(3), "First.")},
 		{About: walkthrough.About{Name: "two"}, N: 2, Title: "Two", Shown: walkthrough.NewPart(run, "Second.", "om2/answer/4")},
 	}}
 	second := address.Chapter{Scenario: run.Scenario, Name: "two"}

@@ -16,7 +16,7 @@ func (ch shownChapter) patchCode() templ.Component {
 		return nil
 	}
 	if ch.isTurnPending() && len(ch.Move.Components()) > 1 {
-		patch, _ := pseudocode.Diffs(ch.at.Scenario) // the latest calls may be between other nodes than these
+		patch, _ := pseudocode.Diffs(ch.addr.Scenario) // the latest calls may be between other nodes than these
 		return patch
 	}
 	if ch.isTurnPending() && ch.Move.At.Setup.Rejected() != "" {
@@ -33,7 +33,7 @@ func (ch shownChapter) isAboutPatch() bool {
 	if ch.Waits() {
 		return ch.Move != nil && ch.Move.IsFlip()
 	}
-	s := ch.at.Scenario
-	hasDiff := func(sw engine.Switch) bool { return s.Diffs[ch.Shown.At.Setup.Get(sw.Key)] != nil }
+	s := ch.addr.Scenario
+	hasDiff := func(sw engine.Switch) bool { return s.Diffs[ch.Shown.Address.Setup.Get(sw.Key)] != nil }
 	return !ch.whole.IsPrimer && !ch.isFinalChapter() && slices.ContainsFunc(s.Switches, hasDiff)
 }

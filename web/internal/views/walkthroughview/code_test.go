@@ -27,10 +27,10 @@ func eachChapter(t *testing.T, check func(l shownChapter)) {
 func TestPatchCode(t *testing.T) {
 	eachChapter(t, func(l shownChapter) {
 		if l.Asks() && l.patchCode() != nil {
-			t.Errorf("%s shows code beside its question", l.at)
+			t.Errorf("%s shows code beside its question", l.addr)
 		}
 		if l.Move != nil && l.Move.IsFlip() && l.afterTurn().patchCode() == nil {
-			t.Errorf("%s has no diff", l.at)
+			t.Errorf("%s has no diff", l.addr)
 		}
 	})
 }

@@ -11,7 +11,7 @@ import (
 	"interleave/engine/systems"
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // primerPath is appended to the path of a scenario to give the URL of its primer's worksheet.
@@ -24,7 +24,7 @@ func (ch shownChapter) courseIndex() int {
 		return -1
 	}
 	return slices.IndexFunc(ch.Course, func(c walkthrough.CoursePart) bool {
-		return c.First.Scenario == ch.at.Scenario && c.Title == ch.whole.Title
+		return c.First.Scenario == ch.addr.Scenario && c.Title == ch.whole.Title
 	})
 }
 
@@ -34,20 +34,20 @@ func (ch shownChapter) isListedInCourse() bool { return ch.lecture != nil || ch.
 // ozoneMap renders a map of Ozone's components, with a pin for each bug of the lecture, or else of the course.
 func (ch shownChapter) ozoneMap() templ.Component {
 	if lecture := cmp.Or(ch.lecture, ch.leftLecture); lecture != nil {
-		return page.OzoneMap(places.LecturePins(ch.Places, lecture))
+		return page.OzoneMap(urls.LecturePins(ch.URLs, lecture))
 	}
-	return page.OzoneMap(places.MapPins(ch.Places))
+	return page.OzoneMap(urls.MapPins(ch.URLs))
 }
 
 // courseLink returns the link to the list of walkthroughs, or to the start page if this is none of them.
 func (ch shownChapter) courseLink() page.NavLink {
 	if i := ch.courseIndex(); i >= 0 {
-		return places.WalkthroughsLink(ch.Places, ch.Course[i])
+		return urls.WalkthroughsLink(ch.URLs, ch.Course[i])
 	}
 	if ch.lecture != nil {
-		return page.NavLink{Label: "All walkthroughs", Href: ch.Places.Path(places.WalkthroughsPath)}
+		return page.NavLink{Label: "All walkthroughs", Href: ch.URLs.Path(urls.WalkthroughsPath)}
 	}
-	return page.NavLink{Label: "All reports", Href: ch.Places.Path("/")}
+	return page.NavLink{Label: "All reports", Href: ch.URLs.Path("/")}
 }
 
 // nextWalkthrough returns the walkthrough that follows this one, if there is one.
@@ -68,20 +68,20 @@ func (ch shownChapter) offeredPrimer() (primer address.Chapter, ok bool) {
 	if hasPrevious || ch.Asks() || ch.whole.IsPrimer || !ch.isListedInCourse() {
 		return primer, false
 	}
-	system := systems.Of(ch.at.Scenario).Name
+	system := systems.Of(ch.addr.Scenario).Name
 	i := slices.IndexFunc(ch.Course, func(c walkthrough.CoursePart) bool { return c.IsPrimer && systems.Of(c.First.Scenario).Name == system })
 	if i < 0 {
 		return primer, false
 	}
 	primer = ch.Course[i].First
-	primer.Lecture = ch.at.Lecture
+	primer.Lecture = ch.addr.Lecture
 	return primer, true
 }
 
 // practiceURL returns the URL of step 0 of the run that the last main chapter shows.
 func (ch shownChapter) practiceURL() string {
 	last := ch.whole.Chapters[max(0, ch.whole.Main()-1)]
-	return ch.Places.Href(ch.fromLecture(last.Shown.At.At(0)))
+	return ch.URLs.Href(ch.fromLecture(last.Shown.Address.AtStep(0)))
 }
 
 // fromLecture adds the way back to an address, if the chapter is in a lecture.
@@ -89,8 +89,8 @@ func (ch shownChapter) fromLecture(a address.Address) address.Address { return a
 
 // closingChallenge returns the challenge with which the walkthrough ends. ok is false if there is none,
 // as in a primer or in a reader's notes.
-func (ch shownChapter) closingChallenge() (c engine.Posed, ok bool) {
-	c, ok = places.ClosingChallenge(ch.Places, ch.at.Scenario)
+func (ch shownChapter) closingChallenge() (c engine.ParsedChallenge, ok bool) {
+	c, ok = urls.ClosingChallenge(ch.URLs, ch.addr.Scenario)
 	return c, ok && !ch.whole.IsPrimer && !ch.isReaderNote()
 }
 
@@ -98,7 +98,7 @@ func (ch shownChapter) closingChallenge() (c engine.Posed, ok bool) {
 // challenge, the lecture that has led here, the next walkthrough or the step page.
 func (ch shownChapter) linkAfterLastChapter() page.NavLink {
 	if c, ok := ch.closingChallenge(); ok {
-		return page.NavLink{Label: challengeLabel(c), Href: ch.Places.Href(ch.fromLecture(address.Playing(ch.at.Scenario, c)))}
+		return page.NavLink{Label: challengeLabel(c), Href: ch.URLs.Href(ch.fromLecture(address.Playing(ch.addr.Scenario, c)))}
 	}
 	if back, ok := ch.linkToLeftLecture(); ok {
 		return back
@@ -110,8 +110,8 @@ func (ch shownChapter) linkAfterLastChapter() page.NavLink {
 }
 
 // challengeLabel returns the words of the link to the challenge with which a walkthrough ends.
-func challengeLabel(c engine.Posed) string {
-	if places.IsTask(c) {
+func challengeLabel(c engine.ParsedChallenge) string {
+	if urls.IsTask(c) {
 		return "Try it yourself"
 	}
 	return "Try a challenge"
@@ -132,15 +132,15 @@ func (ch shownChapter) exitLinks() []page.NavLink {
 
 // handoutURLs returns the addresses of the worksheet and the speaker's notes that have the chapter.
 func (ch shownChapter) handoutURLs() (worksheet, notes string) {
-	s := ch.at.Scenario
+	s := ch.addr.Scenario
 	if ch.whole.IsPrimer {
-		worksheet = ch.Places.Path("/s/" + s.ID + primerPath)
+		worksheet = ch.URLs.Path("/s/" + s.ID + primerPath)
 		return worksheet, worksheet + "/notes"
 	}
 	if ch.lecture != nil {
-		return ch.Places.Path(places.LectureWorksheetPath(ch.lecture)), ch.Places.Path(places.LectureNotesPath(ch.lecture))
+		return ch.URLs.Path(urls.LectureWorksheetPath(ch.lecture)), ch.URLs.Path(urls.LectureNotesPath(ch.lecture))
 	}
-	return ch.Places.Path(address.WalkthroughPath(s)), ch.Places.Notes(s)
+	return ch.URLs.Path(address.WalkthroughPath(s)), ch.URLs.Notes(s)
 }
 
 // notesURL returns the address of the speaker's notes on the chapter.

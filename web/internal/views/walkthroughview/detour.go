@@ -18,12 +18,12 @@ const ownOrderGuess = "own"
 
 // chosenDetour returns the alternative that the reader has chosen in place of the chapter's move,
 // or nil.
-func (ch shownChapter) chosenDetour() *walkthrough.Detour { return ch.Move.Detour(ch.at.Answer) }
+func (ch shownChapter) chosenDetour() *walkthrough.Detour { return ch.Move.Detour(ch.addr.Answer) }
 
 // showsHarmlessOrder reports whether the reader has chosen the rival of the chapter's move, which is the order that
 // does not fail.
 func (ch shownChapter) showsHarmlessOrder() bool {
-	return ch.chosenDetour() != nil && ch.at.Answer == walkthrough.RivalKey
+	return ch.chosenDetour() != nil && ch.addr.Answer == walkthrough.RivalKey
 }
 
 // headline returns the title of the chapter, or the label of the harmless order if the page shows
@@ -75,12 +75,12 @@ func (ch shownChapter) orderVerdict() orderVerdict {
 	}
 	if ch.showsHarmlessOrder() {
 		v = orderVerdict{says: "This order does not fail."}
-		if ch.chosenDetour().Ending.Outcome == analysis.Dormant {
+		if ch.chosenDetour().Ending.Outcome == analysis.Latent {
 			v.more = "The defect is there, but only the other order exposes it."
 		}
 	}
 	switch {
-	case ch.at.Guess != ownOrderGuess:
+	case ch.addr.Guess != ownOrderGuess:
 		return v
 	case ch.showsHarmlessOrder():
 		return orderVerdict{"No.", strings.TrimSpace(v.says + " " + v.more), "wrong"}
@@ -172,7 +172,7 @@ func (ch shownChapter) detourVerdict() (sign analysis.Sign, says, tone string) {
 	switch {
 	case !end.IsHarmless():
 		return analysis.Bad, "That is not enough.", "x"
-	case end.Outcome == analysis.Dormant:
+	case end.Outcome == analysis.Latent:
 		return end.Sign, end.Conclusion.String() + ".", "dormant"
 	}
 	return end.Sign, "That is enough for this run.", "o"

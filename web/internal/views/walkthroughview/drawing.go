@@ -15,10 +15,10 @@ import (
 
 // shownState returns the address of the state that the diagram shows.
 func (ch shownChapter) shownState() address.Address {
-	if ch.at.HasStep {
-		return ch.shownPart().At.At(ch.at.Step)
+	if ch.addr.HasStep {
+		return ch.shownPart().Address.AtStep(ch.addr.Step)
 	}
-	return ch.shownPart().At
+	return ch.shownPart().Address
 }
 
 // newDiagram draws the state shown. During playback it marks the changes of the current step, and
@@ -27,7 +27,7 @@ func (ch shownChapter) newDiagram() *diagram.Diagram {
 	at := ch.shownState()
 	since := ch.playbackRange().from
 	switch {
-	case ch.at.HasStep:
+	case ch.addr.HasStep:
 		since = max(since, at.Step-1)
 	case ch.playbackRange().isOptional || ch.showsVersus():
 		since = at.Step
@@ -40,10 +40,10 @@ func (ch shownChapter) newDiagram() *diagram.Diagram {
 		run = d.Trace() // the analysed trace would show a violation that only the model's bounds cause
 	}
 	st := diagram.New(at.Scenario, run, at.Step, since).Cut(ch.withoutOmittedParts)
-	if result := analysis.Analyze(ch.Replays.Known(), at); !ch.isTurnPending() || !ch.Asks() {
+	if result := analysis.Analyze(ch.Replays.CachedOnly(), at); !ch.isTurnPending() || !ch.Asks() {
 		diagram.NewAnnotator(result).Annotate(st, at.Step)
 	} else if result.Extended != nil {
-		st.Judge(result.Extended.At(at.Step)) // no annotations, since those of the patch might give the answer away
+		st.Judge(result.Extended.OutcomeAt(at.Step)) // no annotations, since those of the patch might give the answer away
 	}
 	if ch.showsVersus() {
 		return st.Cut(ch.onlyComparedPlaces)
@@ -51,7 +51,7 @@ func (ch shownChapter) newDiagram() *diagram.Diagram {
 	if !ch.isReaderNote() {
 		st = st.Cut(ch.picture().cut)
 	}
-	votesOnFix := ch.votedTrial() != nil && at.Setup != ch.Before.At.Setup // marking a cause would reveal that the fix fails
+	votesOnFix := ch.votedTrial() != nil && at.Setup != ch.Before.Address.Setup // marking a cause would reveal that the fix fails
 	asksForCause := false
 	if ch.isTurnPending() {
 		asksForCause = votesOnFix || (ch.Asks() && !ch.picture().isCauseKnown)
@@ -66,10 +66,10 @@ func (ch shownChapter) newDiagram() *diagram.Diagram {
 // run that goes on to fail. Only such a run has a cause to mark. If the chapter has no such run, it returns the
 // address unchanged.
 func (ch shownChapter) continuedToFailure(at address.Address) address.Address {
-	runs := []address.Address{ch.Shown.At}
+	runs := []address.Address{ch.Shown.Address}
 	for i := 0; ch.Experiment != nil && i < len(ch.Experiment.Trials); i++ {
 		if t := ch.Experiment.Trials[i]; t.Mark == "✕" {
-			runs = append(runs, t.At)
+			runs = append(runs, t.Address)
 		}
 	}
 	for _, run := range runs {
@@ -116,17 +116,17 @@ func (ch shownChapter) onlyDrawnParts(drawing scene.Scene) scene.Scene {
 
 // withoutOmittedParts returns the scene without the nodes and places that the walkthrough omits.
 func (ch shownChapter) withoutOmittedParts(drawing scene.Scene) scene.Scene {
-	part := ch.shownPart()
+	narrated := ch.shownPart()
 	drawing.Nodes = slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool {
-		if part.OmitsNode(n) {
+		if narrated.OmitsNode(n) {
 			return true
 		}
-		return part.IsArranged() && n.Places != nil && len(part.Drawn(n)) == 0
+		return narrated.IsArranged() && n.Places != nil && len(narrated.Drawn(n)) == 0
 	})
 	for i, node := range drawing.Nodes {
-		drawing.Nodes[i].Places = part.Drawn(node)
+		drawing.Nodes[i].Places = narrated.Drawn(node)
 	}
-	if part.IsArranged() {
+	if narrated.IsArranged() {
 		compactCards(drawing)
 	}
 	return drawing
@@ -159,8 +159,8 @@ func (ch shownChapter) actingComponent() string {
 		return ch.chosenDetour().Trace().Event(ch.chosenDetour().From + 1).Component
 	case ch.Move != nil:
 		return ch.Move.Components()[len(ch.Move.Components())-1]
-	case first.At.Step > 0:
-		actor := first.Trace().Event(first.At.Step).Component
+	case first.Address.Step > 0:
+		actor := first.Trace().Event(first.Address.Step).Component
 		if slices.ContainsFunc(ch.mentionedCells(), func(key string) bool { return strings.HasPrefix(key, actor+"/") }) {
 			return actor
 		}
@@ -185,23 +185,23 @@ func (ch shownChapter) renderDiagram(st *diagram.Diagram, id string) templ.Compo
 
 func (ch shownChapter) diagramOptions(st *diagram.Diagram, id string) diagram.Options {
 	hidden := ch.spoilerCells()
-	part := ch.shownPart()
+	narrated := ch.shownPart()
 	isHidden := func(key string) bool { return slices.Contains(hidden, key) }
 	o := diagram.Options{
 		ID: id, Head: ch.nodeHeaderControls, Foot: ch.nodeFooterButton, First: ch.actingComponent(), Hide: isHidden,
-		BlankMark: func(m scene.Mark) bool { return part.IsBlankMark(m) || slices.ContainsFunc(m.Cells, isHidden) },
+		BlankMark: func(m scene.Mark) bool { return narrated.IsBlankMark(m) || slices.ContainsFunc(m.Cells, isHidden) },
 	}
 	if !ch.isReaderNote() {
 		discussed := discussedPlaces(ch.Chapter)
 		if ch.Experiment != nil {
 			discussed = ch.picture().places
 		}
-		o.Large = part.IsArranged()
-		o.Blank = part.IsBlank
+		o.Large = narrated.IsArranged()
+		o.Blank = narrated.IsBlank
 		o.Discussed = func(p scene.Place) bool { return discussed[p.ID()] || ch.namesTitleOf(p) }
 	}
 	if step := ch.captionedStep(); step > 0 && ch.shownTrial() == nil && !ch.playbackRange().isOptional {
-		o.Acting = part.Trace().Event(step).Component
+		o.Acting = narrated.Trace().Event(step).Component
 	}
 	if ch.notedPlaces != nil {
 		o.Outlined = ch.isNoted // this makes the place visible, even if it is folded or summarized
@@ -210,7 +210,7 @@ func (ch shownChapter) diagramOptions(st *diagram.Diagram, id string) diagram.Op
 		o.Head = nil // the reader is still to choose a version
 	}
 	if ch.whole.IsExplicit {
-		o.Outlined = part.Outlines
+		o.Outlined = narrated.Outlines
 		o.Attrs = cellAttributes
 		if ch.chosenDetour() != nil { // outline the same places as after the intended move, for comparison
 			o.Outlined = ch.Shown.Outlines
@@ -259,7 +259,7 @@ func (ch shownChapter) undrawnValues(drawing scene.Scene) []labelledValue {
 	for _, key := range told {
 		component, _, _ := strings.Cut(key, "/")
 		if cell, ok := view.Cell(key); ok && !slices.Contains(seen, key) {
-			all = append(all, labelledValue{ch.at.Scenario.TitleOf(component) + ", " + cell.Label, cell.Said()})
+			all = append(all, labelledValue{ch.addr.Scenario.TitleOf(component) + ", " + cell.Label, cell.DisplayText()})
 			seen = append(seen, key)
 		}
 	}
@@ -329,7 +329,7 @@ func answerCells(c walkthrough.Chapter) (cells []string) {
 	return cells
 }
 
-func cellValue(p walkthrough.Part, key string) string {
+func cellValue(p walkthrough.NarratedState, key string) string {
 	cell, _ := p.Cell(key)
 	return cell.Value
 }

@@ -28,7 +28,7 @@ func renderedColumns(t *testing.T, l shownChapter) (keys []string) {
 
 // columnsOnRun returns the keys of the columns that Run shows unfolded for the run of a chapter.
 func columnsOnRun(l shownChapter) (keys []string) {
-	at := l.Shown.At
+	at := l.Shown.Address
 	_, columns := diagram.New(at.Scenario, l.Shown.Trace(), at.Step, at.Step).Table()
 	for _, c := range columns {
 		if c.IsFirst {
@@ -66,7 +66,7 @@ func TestColumnsKeepTheirOrder(t *testing.T) {
 		}
 		order := columnOrder{}
 		for _, l := range chaptersOf(t, s, whole) {
-			if l.Maintainers || l.at.Answer != "" {
+			if l.Maintainers || l.addr.Answer != "" {
 				continue
 			}
 			order.add(t, "Run", columnsOnRun(l))
@@ -100,7 +100,7 @@ func TestOnlySummariesHaveTheGreenCell(t *testing.T) {
 				want = 1
 			}
 			if got := countGreenCells(t, l); got != want {
-				t.Errorf("%s has %d green cells, want %d", l.at, got, want)
+				t.Errorf("%s has %d green cells, want %d", l.addr, got, want)
 			}
 		}
 	}
@@ -146,7 +146,7 @@ func chapterOf(t *testing.T, s *engine.Scenario, name, answer string) shownChapt
 		t.Fatal(err)
 	}
 	all := chaptersOf(t, s, whole)
-	i := slices.IndexFunc(all, func(l shownChapter) bool { return l.Name == name && l.at.Answer == answer })
+	i := slices.IndexFunc(all, func(l shownChapter) bool { return l.Name == name && l.addr.Answer == answer })
 	if i < 0 {
 		t.Fatalf("%s has no chapter %s with the answer %q", s.ID, name, answer)
 	}

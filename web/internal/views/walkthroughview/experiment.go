@@ -12,24 +12,24 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/render/pseudocode"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/sentences"
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/page"
 )
 
-var trialTones = map[string]fix.Tone{"✕": fix.Bad, "✓": fix.Good}
+var trialTones = map[string]assess.Tone{"✕": assess.Bad, "✓": assess.Good}
 
 // shownTrial returns the cell of the experiment whose run the page shows, or nil.
-func (ch shownChapter) shownTrial() *walkthrough.Trial { return ch.Experiment.Trial(ch.at.Answer) }
+func (ch shownChapter) shownTrial() *walkthrough.Trial { return ch.Experiment.Trial(ch.addr.Answer) }
 
 // votedTrial returns the cell on which a class is voting, or nil. The address names it in Guess. When the cell is
 // then tried, Answer names it too, and Guess stays so that the page knows which vote to reveal.
 func (ch shownChapter) votedTrial() *walkthrough.Trial {
-	if ch.at.Answer != "" {
+	if ch.addr.Answer != "" {
 		return nil
 	}
-	return ch.Experiment.Trial(ch.at.Guess)
+	return ch.Experiment.Trial(ch.addr.Guess)
 }
 
 func fails(t *walkthrough.Trial) bool { return t.Mark == "✕" }
@@ -37,7 +37,7 @@ func fails(t *walkthrough.Trial) bool { return t.Mark == "✕" }
 // restingTrial returns the cell whose run has played to its end on the page, or nil. Unlike shownTrial, it returns
 // nil while the run is still playing.
 func (ch shownChapter) restingTrial() *walkthrough.Trial {
-	if ch.at.HasStep {
+	if ch.addr.HasStep {
 		return nil
 	}
 	return ch.shownTrial()
@@ -73,14 +73,14 @@ func (ch shownChapter) trialAddress(t *walkthrough.Trial) address.Chapter {
 
 // experimentAttrs returns the attributes of the grid that its scripts need.
 func (ch shownChapter) experimentAttrs() templ.Attributes {
-	start := withoutProgress(ch.at.Plain())
-	start.Guess = ch.at.Guess
+	start := withoutProgress(ch.addr.Plain())
+	start.Guess = ch.addr.Guess
 	a := templ.Attributes{
-		"data-name":        ch.at.Scenario.ID + "/" + ch.Name,
+		"data-name":        ch.addr.Scenario.ID + "/" + ch.Name,
 		"data-start":       ch.addressURL(start),
 		"data-votes-marks": !ch.votesOnEachCell(),
 	}
-	if t := ch.shownTrial(); t != nil && ch.at.HasStep {
+	if t := ch.shownTrial(); t != nil && ch.addr.HasStep {
 		a["data-rests"] = strings.Trim(fmt.Sprint(ch.trialRests(t)), "[]")
 		a["data-known"] = ch.lastKnownStep(t)
 	}
@@ -125,11 +125,11 @@ func (ch shownChapter) trialAttrs(t *walkthrough.Trial) templ.Attributes {
 // trialCode returns the pseudocode of the fix that a cell has tried, or nil.
 func (ch shownChapter) trialCode() templ.Component {
 	t := ch.restingTrial()
-	isSwitched := func(sw engine.Switch) bool { return t.At.Setup.Get(sw.Key) != ch.Before.At.Setup.Get(sw.Key) }
-	if t == nil || !slices.ContainsFunc(ch.at.Scenario.Switches, isSwitched) {
+	isSwitched := func(sw engine.Switch) bool { return t.Address.Setup.Get(sw.Key) != ch.Before.Address.Setup.Get(sw.Key) }
+	if t == nil || !slices.ContainsFunc(ch.addr.Scenario.Switches, isSwitched) {
 		return nil
 	}
-	return pseudocode.Diff(t.At.Setup, t.Trace(), t.At.Step)
+	return pseudocode.Diff(t.Address.Setup, t.Trace(), t.Address.Step)
 }
 
 // trialCaption returns the event of the step shown, in the words of the story.
@@ -139,7 +139,7 @@ func (ch shownChapter) trialCaption() string {
 	if step == t.From {
 		return watchPrompt
 	}
-	return sentences.Spell(ch.at.Scenario, cmp.Or(t.Trace().KeyEvent(step).Caption, ch.stepSentence(step)))
+	return sentences.HumanizeSettings(ch.addr.Scenario, cmp.Or(t.Trace().KeyEvent(step).Caption, ch.stepSentence(step)))
 }
 
 // predictions are the two choices of a class's vote on a cell. The first is right if the cell fails.

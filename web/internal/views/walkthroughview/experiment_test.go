@@ -35,16 +35,16 @@ func TestGridKeepsItsResults(t *testing.T) {
 				got = append(got, m[2])
 			}
 			for _, trial := range l.Experiment.Trials {
-				if trial.IsKnown || trial.Key == l.at.Answer {
+				if trial.IsKnown || trial.Key == l.addr.Answer {
 					want = append(want, trial.Key)
 				}
 			}
 			slices.Sort(got)
 			if !slices.Equal(got, slices.Sorted(slices.Values(want))) {
-				t.Errorf("%s tells the results of %q, want %q", l.at, got, want)
+				t.Errorf("%s tells the results of %q, want %q", l.addr, got, want)
 			}
 			if strings.ContainsAny(rendered(t, l.experimentGrid(emptyTrial)), "✕✓○") {
-				t.Errorf("the worksheet's grid of %s has a result", l.at)
+				t.Errorf("the worksheet's grid of %s has a result", l.addr)
 			}
 		}
 	})
@@ -54,21 +54,21 @@ func TestGridKeepsItsResults(t *testing.T) {
 func TestVoteShowsTheStartOfItsCell(t *testing.T) {
 	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
 		for _, l := range chaptersOf(t, s, whole) {
-			if l.Experiment == nil || l.at.Answer != "" {
+			if l.Experiment == nil || l.addr.Answer != "" {
 				continue
 			}
 			for _, trial := range l.Experiment.Trials {
-				l.at.Guess = trial.Key
-				if at := l.shownState(); at.Setup != trial.At.Setup || !slices.Equal(at.Schedule, trial.At.Schedule[:trial.From]) {
-					t.Errorf("%s shows %s, want the first %d steps of %s", l.at, at, trial.From, trial.At)
+				l.addr.Guess = trial.Key
+				if at := l.shownState(); at.Setup != trial.Address.Setup || !slices.Equal(at.Schedule, trial.Address.Schedule[:trial.From]) {
+					t.Errorf("%s shows %s, want the first %d steps of %s", l.addr, at, trial.From, trial.Address)
 				}
 				for _, n := range l.newDiagram().Scene.Nodes {
 					if tag := rendered(t, l.nodeHeaderControls(n)); strings.Contains(tag, "patched") && l.Experiment.Rows[trial.Row] != "Patched" {
-						t.Errorf("%s tells which fix is the patch: %s", l.at, tag)
+						t.Errorf("%s tells which fix is the patch: %s", l.addr, tag)
 					}
 				}
-				if trial.At.Setup != l.Before.At.Setup && l.newDiagram().Scene.HasFlag(scene.Cause) {
-					t.Errorf("%s marks a cause, which only a fix that fails has", l.at)
+				if trial.Address.Setup != l.Before.Address.Setup && l.newDiagram().Scene.HasFlag(scene.Cause) {
+					t.Errorf("%s marks a cause, which only a fix that fails has", l.addr)
 				}
 			}
 		}
@@ -78,10 +78,10 @@ func TestVoteShowsTheStartOfItsCell(t *testing.T) {
 // followMainButton returns the pages of a chapter, from the page l until the main button leaves that chapter.
 func followMainButton(t *testing.T, l shownChapter) (pages []shownChapter) {
 	t.Helper()
-	for at := l.at; at.Name == l.Name; at, _, _ = pages[len(pages)-1].nextButtonTarget() {
+	for at := l.addr; at.Name == l.Name; at, _, _ = pages[len(pages)-1].nextButtonTarget() {
 		pages = append(pages, l.newShownChapter(l.whole, at))
 		if len(pages) > 1+len(l.Experiment.Trials) {
-			t.Fatalf("from %s, the main button comes to no end", l.at)
+			t.Fatalf("from %s, the main button comes to no end", l.addr)
 		}
 	}
 	return pages
@@ -97,15 +97,15 @@ func TestMainButtonShowsEveryPoint(t *testing.T) {
 			pages := followMainButton(t, start)
 			shown := map[string]int{}
 			for _, l := range pages {
-				shown[l.at.Answer]++
+				shown[l.addr.Answer]++
 			}
 			for _, trial := range start.Experiment.Trials {
 				if trial.IsPoint && shown[trial.Key] != 1 {
-					t.Errorf("from %s, the point %s is shown %d times, want once", start.at, trial.Key, shown[trial.Key])
+					t.Errorf("from %s, the point %s is shown %d times, want once", start.addr, trial.Key, shown[trial.Key])
 				}
 			}
 			if last := pages[len(pages)-1]; strings.Contains(rendered(t, last.experimentPanel()), "untried") {
-				t.Errorf("from %s, the last page still has a cell without its result", start.at)
+				t.Errorf("from %s, the last page still has a cell without its result", start.addr)
 			}
 		}
 	})
@@ -142,8 +142,8 @@ func TestKnownCauseStays(t *testing.T) {
 	}
 	want := map[string]bool{"nobody-can-write": false, "second-om": false, "stranded": true, "fixes": true}
 	for _, l := range chaptersOf(t, s, whole) {
-		if isMarked, ok := want[l.Name]; ok && l.at.Answer == "" && l.newDiagram().Scene.HasFlag(scene.Cause) != isMarked {
-			t.Errorf("%s marks the cause: %v, want %v", l.at, !isMarked, isMarked)
+		if isMarked, ok := want[l.Name]; ok && l.addr.Answer == "" && l.newDiagram().Scene.HasFlag(scene.Cause) != isMarked {
+			t.Errorf("%s marks the cause: %v, want %v", l.addr, !isMarked, isMarked)
 		}
 	}
 }
@@ -152,10 +152,10 @@ func TestKnownCauseStays(t *testing.T) {
 func TestIntroductionStaysSmall(t *testing.T) {
 	t.Parallel()
 	l := chapterOf(t, reportOf("hdds-17458"), "timing", "oldearly")
-	l.at.HasStep = true
-	l.at.Step = l.playbackRange().from
+	l.addr.HasStep = true
+	l.addr.Step = l.playbackRange().from
 	for seen, want := range map[string]bool{"": false, "oldevicted": true} {
-		l.at.Seen = seen
+		l.addr.Seen = seen
 		if got := l.premiseHTML() != ""; got != want {
 			t.Errorf("after the cells %q, the introduction is small: %v, want %v", seen, got, want)
 		}

@@ -16,8 +16,8 @@ import (
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
+	"interleave/web/internal/urls"
 )
 
 // Handler serves the chapters, the worksheet and the notes of each walkthrough.
@@ -33,10 +33,10 @@ func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
 	h := &Handler{
 		Env: env,
 		view: View{
-			Places:   env.Places,
+			URLs:     env.URLs,
 			Replays:  cache,
-			Course:   places.Course(env.Places),
-			Lectures: places.AllLectures(env.Places),
+			Course:   urls.Course(env.URLs),
+			Lectures: urls.AllLectures(env.URLs),
 			OnPanic:  env.Failures.Record,
 			pictures: &sync.Map{},
 		},

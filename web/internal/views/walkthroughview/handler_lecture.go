@@ -10,7 +10,7 @@ import (
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // withLectureStart returns the first chapter of a lecture for an address that has only its name, as in /walk/diverge.
@@ -20,7 +20,7 @@ func (h *Handler) withLectureStart(at address.Chapter) address.Chapter {
 	if lecture == nil || at.Lecture != "" {
 		return at
 	}
-	if i, _ := walkthrough.Find(places.ContentsAt(h.Places, at).Abouts, at); i >= 0 {
+	if i, _ := walkthrough.Find(urls.ContentsAt(h.URLs, at).Abouts, at); i >= 0 {
 		return at
 	}
 	if lecture.Mistake != nil {
@@ -39,7 +39,7 @@ func (h *Handler) loadChapters(at address.Chapter) (whole *walkthrough.Walkthrou
 			return nil, at, err
 		}
 	}
-	if !places.IsInLecture(h.Places, at) {
+	if !urls.IsInLecture(h.URLs, at) {
 		at.Lecture = ""
 	}
 	if i < 0 {
@@ -65,18 +65,18 @@ func (h *Handler) checkLecture(lecture *walkthrough.Lecture) error {
 }
 
 func (h *Handler) lectureError(mistake error) error {
-	all := page.NavLink{Label: "All walkthroughs", Href: h.Path(places.WalkthroughsPath)}
+	all := page.NavLink{Label: "All walkthroughs", Href: h.Path(urls.WalkthroughsPath)}
 	return httpx.NewError(http.StatusUnprocessableEntity, "This lecture has a mistake", "stories/"+mistake.Error(), all)
 }
 
 // LectureWorksheetPage returns the handler of the worksheet of a lecture.
 func (h *Handler) LectureWorksheetPage() http.HandlerFunc {
-	return h.lectureHandoutPage("worksheet", places.LectureWorksheetPath, Handout.lectureWorksheet)
+	return h.lectureHandoutPage("worksheet", urls.LectureWorksheetPath, Handout.lectureWorksheet)
 }
 
 // LectureNotesPage returns the handler of the speaker's notes on a lecture.
 func (h *Handler) LectureNotesPage() http.HandlerFunc {
-	return h.lectureHandoutPage("speaker’s notes", places.LectureNotesPath, Handout.notes)
+	return h.lectureHandoutPage("speaker’s notes", urls.LectureNotesPath, Handout.notes)
 }
 
 func (h *Handler) lectureHandoutPage(name string, route func(*walkthrough.Lecture) string, render func(Handout) templ.Component) http.HandlerFunc {

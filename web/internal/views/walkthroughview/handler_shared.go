@@ -24,7 +24,7 @@ func resolveNotesChapter(at address.Chapter) (resolvedChapter, error) {
 	stops := draft.Stops(at.Scenario)
 	for i, stop := range stops {
 		whole.Chapters = append(whole.Chapters, walkthrough.Chapter{
-			About: walkthrough.About{Name: address.NoteName(i + 1)}, N: i + 1, Title: stop.PlainTitle(), Shown: walkthrough.Part{At: stop.State},
+			About: walkthrough.About{Name: address.NoteName(i + 1)}, N: i + 1, Title: stop.PlainTitle(), Shown: walkthrough.NarratedState{Address: stop.State},
 		})
 	}
 	to, _, ok := resolve(at, whole)

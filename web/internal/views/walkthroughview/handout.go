@@ -10,7 +10,7 @@ import (
 	"interleave/engine/systems"
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // Handout is a walkthrough to print: a worksheet, or a speaker's notes. It leaves out the chapters
@@ -27,7 +27,7 @@ type Handout struct {
 // newHandout returns the handout of a scenario's walkthrough or primer, which has been read.
 func (v View) newHandout(s *engine.Scenario, whole *walkthrough.Walkthrough) Handout {
 	h := Handout{View: v, Scenario: s, Whole: whole}
-	contents := places.ContentsAt(v.Places, address.Chapter{Scenario: s, Name: whole.Chapters[0].Name})
+	contents := urls.ContentsAt(v.URLs, address.Chapter{Scenario: s, Name: whole.Chapters[0].Name})
 	for i, c := range whole.Chapters[:whole.Main()] {
 		h.addChapter(whole, address.Chapter{Scenario: s, Name: c.Name}, contents.Minutes[i])
 	}
@@ -75,7 +75,7 @@ func (h Handout) worksheetChapters() []shownChapter {
 
 // afterTurn returns the chapter as it is after the reader's turn.
 func (ch shownChapter) afterTurn() shownChapter {
-	ch.at = ch.addressAfterMove()
+	ch.addr = ch.addressAfterMove()
 	return ch
 }
 

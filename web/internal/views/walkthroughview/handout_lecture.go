@@ -39,7 +39,7 @@ func (h Handout) lectureTerms() (all []engine.Term) {
 		for i := 0; ch.Experiment != nil && i < len(ch.Experiment.Rules); i++ {
 			text += ch.Experiment.Rules[i]
 		}
-		for _, term := range termsIn(ch.at.Scenario, text) {
+		for _, term := range termsIn(ch.addr.Scenario, text) {
 			if !slices.ContainsFunc(all, func(t engine.Term) bool { return t.Key() == term.Key() }) {
 				all = append(all, term)
 			}

@@ -20,7 +20,7 @@ const (
 // isPlayingLeadIn reports whether the page shows one of the steps that lead to the state with which the chapter's
 // text begins.
 func (ch shownChapter) isPlayingLeadIn() bool {
-	if !ch.at.HasStep || ch.at.Answer != "" || ch.isReaderNote() {
+	if !ch.addr.HasStep || ch.addr.Answer != "" || ch.isReaderNote() {
 		return false
 	}
 	return !ch.playbackRange().isOptional
@@ -33,10 +33,10 @@ func (ch shownChapter) withheldText() withheldText {
 	if !ch.isPlayingLeadIn() {
 		return withholdsNothing
 	}
-	part := ch.First()
-	first, _, hasMore := strings.Cut(part.Text, "\n\n")
+	narrated := ch.First()
+	first, _, hasMore := strings.Cut(narrated.Text, "\n\n")
 	refersToState := func(mark string) bool {
-		m, _ := part.Fill(mark)
+		m, _ := narrated.Fill(mark)
 		return m.Cell != "" || m.Place != "" || m.Targets != ""
 	}
 	if !hasMore || slices.ContainsFunc(walkthrough.Marks(first), refersToState) {

@@ -26,27 +26,27 @@ func TestLeadInWithholdsItsResult(t *testing.T) {
 	eachPointingWalkthrough(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
 		for _, atRest := range chaptersOf(t, s, whole) {
 			if got := atRest.withheldText(); got != withholdsNothing {
-				t.Errorf("%s withholds %q at rest, want nothing", atRest.at, got)
+				t.Errorf("%s withholds %q at rest, want nothing", atRest.addr, got)
 			}
 			steps := atRest.playbackRange()
 			if steps.from == steps.to {
 				continue
 			}
 			l := atRest
-			l.at = atRest.addressAtPlaybackStep(steps.from)
+			l.addr = atRest.addressAtPlaybackStep(steps.from)
 			seen[l.withheldText()] = true
-			if l.at.Answer != "" || steps.isOptional {
+			if l.addr.Answer != "" || steps.isOptional {
 				if got := l.withheldText(); got != withholdsNothing {
-					t.Errorf("%s is no lead-in, but withholds %q", l.at, got)
+					t.Errorf("%s is no lead-in, but withholds %q", l.addr, got)
 				}
 				continue
 			}
 			text := visibleText(l)
 			if strings.Contains(text, "data-names-place") || strings.Contains(text, "data-names-cells") {
-				t.Errorf("%s already points at its result: %s", l.at, text)
+				t.Errorf("%s already points at its result: %s", l.addr, text)
 			}
-			if next, _, _ := l.nextButtonTarget(); next != atRest.at {
-				t.Errorf("Next leads from %s to %s, want %s", l.at, next, atRest.at)
+			if next, _, _ := l.nextButtonTarget(); next != atRest.addr {
+				t.Errorf("Next leads from %s to %s, want %s", l.addr, next, atRest.addr)
 			}
 		}
 	})

@@ -13,7 +13,7 @@ import (
 	"interleave/engine/render/diagram"
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 // In a lecture, the walkthrough of a shownChapter has only the chapters of one bug, or one chapter of the lecture's
@@ -36,18 +36,18 @@ func (ch shownChapter) linkToLeftLecture() (link page.NavLink, ok bool) {
 	if ch.leftLecture == nil {
 		return link, false
 	}
-	return places.LectureLink(ch.Places, ch.leftLecture.Stops[0].At), true
+	return urls.LectureLink(ch.URLs, ch.leftLecture.Stops[0].At), true
 }
 
 // claimURL returns the URL of a claim on the report page. From a lecture, that page leads back to the chapter.
 func (ch shownChapter) claimURL(s *engine.Scenario, c claim.Claim) string {
-	link := ch.Places.Claim(s, c)
-	if ch.lecture == nil || ch.isPrinted || s != ch.at.Scenario {
+	link := ch.URLs.Claim(s, c)
+	if ch.lecture == nil || ch.isPrinted || s != ch.addr.Scenario {
 		return link
 	}
-	state := ch.First().At.From(ch.stop().At)
+	state := ch.First().Address.From(ch.stop().At)
 	report, anchor, _ := strings.Cut(link, "#")
-	return page.Return{Href: ch.Places.Href(state), Query: state.Query()}.Carry(report) + "#" + anchor
+	return page.Return{Href: ch.URLs.Href(state), Query: state.Query()}.Carry(report) + "#" + anchor
 }
 
 // bugLabel returns words such as "Bug 2 of 3 · HDDS-17579".
@@ -110,13 +110,13 @@ func (ch shownChapter) firstChapter() address.Chapter {
 // in another one, even with the same name.
 func (ch shownChapter) isInWalkthrough(at address.Chapter) bool {
 	i, _ := walkthrough.Find(ch.whole.Abouts(), at)
-	return i >= 0 && at.Scenario == ch.at.Scenario
+	return i >= 0 && at.Scenario == ch.addr.Scenario
 }
 
 // anchor returns the ID of the chapter in a handout.
 func (ch shownChapter) anchor() string {
 	if ch.lecture != nil {
-		return ch.at.Scenario.ID + "-" + ch.Name
+		return ch.addr.Scenario.ID + "-" + ch.Name
 	}
 	return ch.Name
 }
@@ -139,19 +139,19 @@ func (ch shownChapter) drawsRun() bool { return !ch.Overview && ch.Panels == nil
 // that compare its replicas, which would give the answer away.
 func (ch shownChapter) panelDiagram(i int) templ.Component {
 	panel := ch.Panels[i]
-	part := panel.Failure
+	narrated := panel.Failure
 	if ch.isTurnDone() {
-		part = panel.Waited
+		narrated = panel.Waited
 	}
 	taught := ch.newShownChapter(panel.Of, panel.At)
-	taught.at.Answer = address.Revealed
-	at := part.At
+	taught.addr.Answer = address.Revealed
+	at := narrated.Address
 	st := diagram.New(at.Scenario, analysis.ReplayWith(ch.Replays.Replay, at).Trace, at.Step, at.Step)
-	diagram.NewAnnotator(analysis.Analyze(ch.Replays.Known(), at)).Annotate(st, at.Step)
+	diagram.NewAnnotator(analysis.Analyze(ch.Replays.CachedOnly(), at)).Annotate(st, at.Step)
 	st = st.Cut(taught.onlyDrawnParts)
 	o := diagram.Options{
 		ID: fmt.Sprintf("%s-bug%d-", ch.Name, i), Label: at.Scenario.Title,
-		Compact: true, OmitsSigns: ch.isTurnPending(), Blank: part.IsBlank, BlankMark: part.IsBlankMark,
+		Compact: true, OmitsSigns: ch.isTurnPending(), Blank: narrated.IsBlank, BlankMark: narrated.IsBlankMark,
 	}
 	return st.Render(o)
 }

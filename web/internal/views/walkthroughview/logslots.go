@@ -12,12 +12,12 @@ import (
 
 // shortenedLogs returns how many slots to draw of each log, by the key of its place. A log that the given parts'
 // runs mostly fill has no entry and is drawn whole, so that it looks the same from one chapter to the next.
-func shortenedLogs(parts []walkthrough.Part) map[string]int {
+func shortenedLogs(narrateds []walkthrough.NarratedState) map[string]int {
 	used := map[string]int{}
 	all := map[string]int{}
-	for _, part := range parts {
-		trace := part.Trace()
-		for step := range part.At.Step + 1 {
+	for _, narrated := range narrateds {
+		trace := narrated.Trace()
+		for step := range narrated.Address.Step + 1 {
 			drawing, _ := trace.Scene(step)
 			for _, n := range drawing.Nodes {
 				for _, p := range n.Places {

@@ -21,7 +21,7 @@ const noFailure = "none"
 
 // offersMarks reports whether the reader can mark cells. They cannot if the address has a guess, because the page
 // then asks about that one cell.
-func (ch shownChapter) offersMarks() bool { return ch.at.Guess == "" }
+func (ch shownChapter) offersMarks() bool { return ch.addr.Guess == "" }
 
 func (ch shownChapter) votesOnEachCell() bool {
 	return !ch.offersMarks() || len(ch.openTrials()) > maxMarkedInClass
@@ -32,15 +32,15 @@ func (ch shownChapter) awaitsMarks() bool {
 	return ch.Experiment != nil && ch.votedTrial() == nil && ch.isUntouched()
 }
 
-func (ch shownChapter) isMarked(key string) bool { return lists(ch.at.Marks, key) }
+func (ch shownChapter) isMarked(key string) bool { return lists(ch.addr.Marks, key) }
 
 // isJudged reports whether the grid says if the reader was right about a cell. It does if the result is shown, and
 // the reader had made a prediction before they saw it.
 func (ch shownChapter) isJudged(t *walkthrough.Trial) bool {
-	if !ch.showsResultOf(t) || lists(ch.at.Seen, t.Key) {
+	if !ch.showsResultOf(t) || lists(ch.addr.Seen, t.Key) {
 		return false
 	}
-	return ch.at.Marks != "" || lists(ch.at.Tried, t.Key)
+	return ch.addr.Marks != "" || lists(ch.addr.Tried, t.Key)
 }
 
 // judgement returns what the grid says of a prediction, beside the result of its cell.
@@ -69,12 +69,12 @@ func (ch shownChapter) markAttrs(t *walkthrough.Trial) templ.Attributes {
 	if ch.shownTrial() == nil {
 		// Marking skips the steps that lead up to the experiment. It does not skip the steps of a cell that is
 		// playing.
-		ch.at = ch.addressAfterPlayback()
+		ch.addr = ch.addressAfterPlayback()
 	}
 	at := ch.withProgress() // records the cell shown as tried, so that the new mark is no prediction for it
 	at.Marks = ch.listCells(func(key string) bool { return ch.isMarked(key) != (key == t.Key) })
 	a["href"] = ch.addressURL(at)
-	ch.at = at
+	ch.addr = at
 	if at.HasStep {
 		maps.Copy(a, ch.playbackAttrs(at.Step)) // the cell that is playing continues after the click
 	}
@@ -83,13 +83,13 @@ func (ch shownChapter) markAttrs(t *walkthrough.Trial) templ.Attributes {
 
 // noFailureAttrs returns the attributes of the link "None of them", which can be chosen until a cell is tried.
 func (ch shownChapter) noFailureAttrs() templ.Attributes {
-	a := templ.Attributes{"data-marked": ch.at.Marks == noFailure, "data-name": "None of them"}
+	a := templ.Attributes{"data-marked": ch.addr.Marks == noFailure, "data-name": "None of them"}
 	if !ch.isUntouched() {
 		return a
 	}
 	at := ch.addressAfterPlayback()
 	at.Marks = noFailure
-	if ch.at.Marks == noFailure {
+	if ch.addr.Marks == noFailure {
 		at.Marks = ""
 	}
 	a["href"] = ch.addressURL(at)

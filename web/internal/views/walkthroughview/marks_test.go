@@ -32,16 +32,16 @@ func withOpenCells(l shownChapter, n int) shownChapter {
 func TestClassVotesOnEachCellOfALargeGrid(t *testing.T) {
 	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) {
 		for _, l := range chaptersOf(t, s, whole) {
-			if l.Experiment == nil || l.at.Answer != "" {
+			if l.Experiment == nil || l.addr.Answer != "" {
 				continue
 			}
 			for cells, wantSeparateVotes := range map[int]int{6: 0, 7: 7} {
 				panel := rendered(t, withOpenCells(l, cells).experimentPanel())
 				if got := strings.Count(panel, `data-vote="`); got != wantSeparateVotes {
-					t.Errorf("%s with %d cells has %d separate votes, want %d", l.at, cells, got, wantSeparateVotes)
+					t.Errorf("%s with %d cells has %d separate votes, want %d", l.addr, cells, got, wantSeparateVotes)
 				}
 				if hasOneVote := strings.Contains(panel, "data-votes-marks"); hasOneVote != (wantSeparateVotes == 0) {
-					t.Errorf("%s with %d cells has one vote for all marks: %v, want %v", l.at, cells, hasOneVote, wantSeparateVotes == 0)
+					t.Errorf("%s with %d cells has one vote for all marks: %v, want %v", l.addr, cells, hasOneVote, wantSeparateVotes == 0)
 				}
 			}
 		}

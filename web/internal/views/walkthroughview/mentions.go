@@ -42,7 +42,7 @@ func (ch shownChapter) drawnNames(drawing scene.Scene) diagramNames {
 	names := diagramNames{}
 	titles := diagramNames{}
 	for _, n := range drawing.Nodes {
-		titles.add(ch.at.Scenario.TitleOf(n.Key), referent{"node", n.Key})
+		titles.add(ch.addr.Scenario.TitleOf(n.Key), referent{"node", n.Key})
 		for _, p := range n.Places {
 			if ch.shownPart().IsBlank(n, p) {
 				continue
@@ -64,7 +64,7 @@ func (ch shownChapter) shortName(title string) string {
 		return ""
 	}
 	for _, name := range []string{title, words[1]} {
-		if _, ok := systems.Of(ch.at.Scenario).Term(name); ok {
+		if _, ok := systems.Of(ch.addr.Scenario).Term(name); ok {
 			return words[1]
 		}
 	}

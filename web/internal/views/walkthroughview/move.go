@@ -63,7 +63,7 @@ func (ch shownChapter) nodeHeaderControls(n scene.Node) templ.Component {
 		return ch.patchSwitch(n.Key)
 	}
 	var all []templ.Component
-	setup := ch.shownPart().At.Setup
+	setup := ch.shownPart().Address.Setup
 	if version := versionOf(setup, n.Key); setupwords.MayUpgrade(setup, n.Key) {
 		at := ch.shownState()
 		running, _ := diagram.NodeVersion(setup, ch.Replays.Replay(setup, at.Schedule), at.Step, n.Key)
@@ -128,18 +128,18 @@ func (ch shownChapter) controlsWithoutNode(drawing scene.Scene) []templ.Componen
 // has yet to flip it.
 func (ch shownChapter) switchState(component string) (label string, isOn, isDue bool) {
 	isFlipped := slices.Contains(ch.flippedComponents(), component)
-	isDue = !isFlipped && !ch.at.HasStep
+	isDue = !isFlipped && !ch.addr.HasStep
 	if version := versionOf(ch.Move.At.Setup, component); version.isPatch {
 		return "patch", isFlipped, isDue
 	} else if version.label != "" {
 		return version.label, isFlipped, isDue
 	}
-	return versionOf(ch.Before.At.Setup, component).label, !isFlipped, isDue
+	return versionOf(ch.Before.Address.Setup, component).label, !isFlipped, isDue
 }
 
 // addressAfterMove returns the address after the move, with the reader's guess as the answer.
 func (ch shownChapter) addressAfterMove() address.Chapter {
-	at := ch.at.Plain()
+	at := ch.addr.Plain()
 	at.Answer = cmp.Or(ch.addressBeforeTurn().Guess, address.Revealed)
 	return at
 }
@@ -165,7 +165,7 @@ func (ch shownChapter) describeMove() string {
 func (ch shownChapter) describeFlippedVersions(components []string) string {
 	var all []string
 	for _, key := range components {
-		title := ch.at.Scenario.TitleOf(key)
+		title := ch.addr.Scenario.TitleOf(key)
 		switch version := versionOf(ch.Move.At.Setup, key); {
 		case version.label == "":
 			all = append(all, title+" is unpatched.")

@@ -19,7 +19,7 @@ var placeholderPattern = regexp.MustCompile(`(?:\{\{(.*?)\}\}|\[\[(.*?)\]\])([.,
 
 // renderNarration converts a narration from Markdown to HTML, and fills its placeholders with the
 // values of p. It leaves out raw HTML.
-func (ch shownChapter) renderNarration(markdown string, p walkthrough.Part) string {
+func (ch shownChapter) renderNarration(markdown string, p walkthrough.NarratedState) string {
 	var filled []string // pairs of a marker, which survives Markdown, and the HTML that replaces it afterwards
 	markdown = placeholderPattern.ReplaceAllStringFunc(markdown, func(mark string) string {
 		m := placeholderPattern.FindStringSubmatch(mark)
@@ -44,13 +44,13 @@ func (ch shownChapter) renderNarration(markdown string, p walkthrough.Part) stri
 }
 
 // renderInline renders one paragraph without the element around it.
-func (ch shownChapter) renderInline(markdown string, p walkthrough.Part) string {
+func (ch shownChapter) renderInline(markdown string, p walkthrough.NarratedState) string {
 	return strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(ch.renderNarration(markdown, p)), "<p>"), "</p>")
 }
 
 // fillPlaceholder returns the HTML for a placeholder in the state of p, and whether it may need a
 // line break. An invalid placeholder stays as it is, and a test of the walkthroughs reports it.
-func (ch shownChapter) fillPlaceholder(mark string, p walkthrough.Part) (says string, isLong bool) {
+func (ch shownChapter) fillPlaceholder(mark string, p walkthrough.NarratedState) (says string, isLong bool) {
 	m, err := p.Fill(mark)
 	text := html.EscapeString(m.Text)
 	switch {
@@ -64,10 +64,10 @@ func (ch shownChapter) fillPlaceholder(mark string, p walkthrough.Part) (says st
 	case m.Component != "":
 		return `<b class="part">` + ch.renderPointer(m) + "</b>", false
 	case m.Run != nil:
-		m.Run.Left = ch.returnAddress()
-		return fmt.Sprintf(`<a href="%s">%s</a>`, html.EscapeString(ch.Places.Href(*m.Run)), text), true
+		m.Run.FromChapter = ch.returnAddress()
+		return fmt.Sprintf(`<a href="%s">%s</a>`, html.EscapeString(ch.URLs.Href(*m.Run)), text), true
 	case m.Claim.ID != "":
-		return fmt.Sprintf(`<a href="%s">%s</a>`, html.EscapeString(ch.claimURL(p.At.Scenario, m.Claim)), text), false
+		return fmt.Sprintf(`<a href="%s">%s</a>`, html.EscapeString(ch.claimURL(p.Address.Scenario, m.Claim)), text), false
 	}
 	return "<b>" + text + "</b>", true
 }
@@ -79,7 +79,7 @@ func (ch shownChapter) renderTerm(mark string) string {
 	if !ok {
 		word = name
 	}
-	t, known := systems.Of(ch.at.Scenario).Term(name)
+	t, known := systems.Of(ch.addr.Scenario).Term(name)
 	word = html.EscapeString(word)
 	switch {
 	case !known:

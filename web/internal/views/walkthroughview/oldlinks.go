@@ -65,9 +65,9 @@ func findFormerState(at address.Chapter, whole *walkthrough.Walkthrough, index i
 	var onTheWay []address.Chapter
 	for _, answer := range answers {
 		l := shownChapter{Chapter: c, whole: whole, index: index}
-		l.at = address.Chapter{Scenario: at.Scenario, Name: c.Name, Lecture: at.Lecture, Answer: answer}
+		l.addr = address.Chapter{Scenario: at.Scenario, Name: c.Name, Lecture: at.Lecture, Answer: answer}
 		if l.digest() == digest {
-			return l.at, true
+			return l.addr, true
 		}
 		for w := l.playbackRange(); w.from < w.to; w.from++ {
 			if l.shownPart().Trace().View(w.from).Digest() == digest {

@@ -47,10 +47,10 @@ func (ch shownChapter) picture() picture {
 
 // marksCause reports whether the diagram marks the cause of the bug in the last state of a chapter.
 func (ch shownChapter) marksCause(c walkthrough.Chapter) bool {
-	at := c.Shown.At
+	at := c.Shown.Address
 	st := diagram.New(at.Scenario, analysis.ReplayWith(ch.Replays.Replay, at).Trace, at.Step, at.Step)
-	if f := analysis.Analyze(ch.Replays.Known(), at).Extended; f != nil {
-		st.Judge(f.At(at.Step))
+	if f := analysis.Analyze(ch.Replays.CachedOnly(), at).Extended; f != nil {
+		st.Judge(f.OutcomeAt(at.Step))
 	}
 	return st.Scene.HasFlag(scene.Cause)
 }
@@ -89,10 +89,10 @@ func (ch shownChapter) findPicture() picture {
 // author has not omitted, in any of the runs that the chapter shows.
 func arrangementOf(c walkthrough.Chapter) picture {
 	pic := pictureOf(c)
-	for _, part := range intendedParts(c) {
-		for _, n := range finalScene(part).Nodes {
+	for _, narrated := range intendedParts(c) {
+		for _, n := range finalScene(narrated).Nodes {
 			for _, p := range n.Places {
-				pic.places[p.ID()] = !part.Omits(p)
+				pic.places[p.ID()] = !narrated.Omits(p)
 			}
 		}
 	}
@@ -101,27 +101,27 @@ func arrangementOf(c walkthrough.Chapter) picture {
 }
 
 // intendedParts returns the parts of a chapter before and after the reader's turn, and those of its experiment.
-func intendedParts(c walkthrough.Chapter) []walkthrough.Part {
-	parts := []walkthrough.Part{c.First(), c.Shown}
+func intendedParts(c walkthrough.Chapter) []walkthrough.NarratedState {
+	narrateds := []walkthrough.NarratedState{c.First(), c.Shown}
 	for i := 0; c.Experiment != nil && i < len(c.Experiment.Trials); i++ {
-		parts = append(parts, c.Experiment.Trials[i].Part)
+		narrateds = append(narrateds, c.Experiment.Trials[i].NarratedState)
 	}
-	return parts
+	return narrateds
 }
 
 // allParts returns the intended parts of a chapter and its detours.
-func allParts(c walkthrough.Chapter) []walkthrough.Part {
-	parts := intendedParts(c)
+func allParts(c walkthrough.Chapter) []walkthrough.NarratedState {
+	narrateds := intendedParts(c)
 	for i := 0; c.Move != nil && i < len(c.Move.Detours); i++ {
-		parts = append(parts, c.Move.Detours[i].Part)
+		narrateds = append(narrateds, c.Move.Detours[i].NarratedState)
 	}
-	return parts
+	return narrateds
 }
 
 // sharesSetupWith reports whether both chapters show one setup, before or after the reader's turn.
 func (ch shownChapter) sharesSetupWith(c walkthrough.Chapter) bool {
-	own := []engine.Setup{ch.First().At.Setup, ch.Shown.At.Setup}
-	return slices.Contains(own, c.First().At.Setup) || slices.Contains(own, c.Shown.At.Setup)
+	own := []engine.Setup{ch.First().Address.Setup, ch.Shown.Address.Setup}
+	return slices.Contains(own, c.First().Address.Setup) || slices.Contains(own, c.Shown.Address.Setup)
 }
 
 // countServers returns how many nodes the diagram draws when a chapter begins, without clients and other nodes
@@ -165,24 +165,24 @@ func isLandmark(n scene.Node, p scene.Place) bool {
 // turn. It adds the places that are flagged with the failure or its cause. If the chapter introduces and mentions no
 // place, it returns all places that the chapter may draw.
 func discussedPlaces(c walkthrough.Chapter) map[string]bool {
-	parts := []walkthrough.Part{c.First(), c.Shown}
+	narrateds := []walkthrough.NarratedState{c.First(), c.Shown}
 	var told []string
 	if c.Ask != nil {
 		told = slices.Clone(c.Ask.Cells)
 	}
 	if c.Move != nil {
 		for _, d := range c.Move.Detours {
-			parts = append(parts, d.Part)
+			narrateds = append(narrateds, d.NarratedState)
 		}
 	}
-	for _, part := range parts {
-		cells, _ := part.Told()
+	for _, narrated := range narrateds {
+		cells, _ := narrated.Told()
 		told = append(told, cells...)
 	}
 	isTold := func(key string) bool { return slices.Contains(told, key) }
 	keys := map[string]bool{}
-	for _, part := range parts {
-		addPlaces(keys, part, func(p scene.Place) bool { return part.Introduces(p) || slices.ContainsFunc(p.AllCells(), isTold) })
+	for _, narrated := range narrateds {
+		addPlaces(keys, narrated, func(p scene.Place) bool { return narrated.Introduces(p) || slices.ContainsFunc(p.AllCells(), isTold) })
 	}
 	namesNone := len(keys) == 0
 	addPlaces(keys, c.Shown, func(p scene.Place) bool { return namesNone || p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause) })
@@ -201,10 +201,10 @@ func spacedWords(text string) string {
 }
 
 // addPlaces adds to keys the selected places that a part may draw.
-func addPlaces(keys map[string]bool, part walkthrough.Part, selects func(scene.Place) bool) {
-	for _, n := range finalScene(part).Nodes {
+func addPlaces(keys map[string]bool, narrated walkthrough.NarratedState, selects func(scene.Place) bool) {
+	for _, n := range finalScene(narrated).Nodes {
 		for _, p := range n.Places {
-			if isDrawn(part, n, p) && selects(p) {
+			if isDrawn(narrated, n, p) && selects(p) {
 				keys[p.ID()] = true
 			}
 		}
@@ -212,15 +212,15 @@ func addPlaces(keys map[string]bool, part walkthrough.Part, selects func(scene.P
 }
 
 // finalScene returns the scene of a part once its steps have played.
-func finalScene(part walkthrough.Part) scene.Scene {
-	if drawing, ok := part.Trace().Scene(part.At.Step); ok {
+func finalScene(narrated walkthrough.NarratedState) scene.Scene {
+	if drawing, ok := narrated.Trace().Scene(narrated.Address.Step); ok {
 		return drawing
 	}
-	return diagram.New(part.At.Scenario, part.Trace(), part.At.Step, part.At.Step).Scene
+	return diagram.New(narrated.Address.Scenario, narrated.Trace(), narrated.Address.Step, narrated.Address.Step).Scene
 }
 
-func isDrawn(part walkthrough.Part, n scene.Node, p scene.Place) bool {
-	return !part.IsBlank(n, p) && !part.Omits(p) && !part.OmitsNode(n)
+func isDrawn(narrated walkthrough.NarratedState, n scene.Node, p scene.Place) bool {
+	return !narrated.IsBlank(n, p) && !narrated.Omits(p) && !narrated.OmitsNode(n)
 }
 
 func (pic picture) includes(other picture) bool {

@@ -13,8 +13,8 @@ import (
 	"interleave/engine/enginetest"
 	"interleave/engine/teach/walkthrough"
 	"interleave/scenarios"
-	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
+	"interleave/web/internal/urls"
 )
 
 var reports = enginetest.ReuseMachines(scenarios.All())
@@ -31,7 +31,7 @@ func readWalkthrough(s *engine.Scenario) (*walkthrough.Walkthrough, error) {
 // chaptersOf returns the chapters of a walkthrough that have a diagram, before and after the reader's turn.
 func chaptersOf(t *testing.T, s *engine.Scenario, whole *walkthrough.Walkthrough) (all []shownChapter) {
 	fail := func(f *engine.Panic) { t.Error(f) }
-	view := View{Places: places.New("", []*engine.Scenario{s}, fail), Replays: replays.New(), OnPanic: fail, pictures: &knownPictures}
+	view := View{URLs: urls.New("", []*engine.Scenario{s}, fail), Replays: replays.New(), OnPanic: fail, pictures: &knownPictures}
 	for _, c := range whole.Chapters {
 		if c.Overview {
 			continue
@@ -73,7 +73,7 @@ func renderedPlaces(t *testing.T, l shownChapter) (all, visible []string) {
 		}
 	}
 	if visible == nil {
-		t.Errorf("%s draws nothing", l.at)
+		t.Errorf("%s draws nothing", l.addr)
 	}
 	return all, visible
 }
@@ -88,30 +88,30 @@ func checkOnePicture(t *testing.T, s *engine.Scenario, read func(*engine.Scenari
 	layouts := map[any][]string{}
 	for _, l := range chaptersOf(t, s, whole) {
 		all, visible := renderedPlaces(t, l)
-		part := l.shownPart()
-		drawing, _ := part.Trace().Scene(part.At.Step)
+		narrated := l.shownPart()
+		drawing, _ := narrated.Trace().Scene(narrated.Address.Step)
 		for _, n := range drawing.Nodes {
 			for _, p := range n.Places {
-				if part.IsBlank(n, p) && slices.Contains(visible, p.ID()) {
-					t.Errorf("%s shows %s of %s too early", l.at, p.ID(), n.Key)
+				if narrated.IsBlank(n, p) && slices.Contains(visible, p.ID()) {
+					t.Errorf("%s shows %s of %s too early", l.addr, p.ID(), n.Key)
 				}
 			}
 		}
 		got := l.undrawnValues(l.newDiagram().Scene)
 		want := l.undrawnValues(drawing)
 		if !slices.Equal(got, want) {
-			t.Errorf("%s leaves the values %v undrawn, want %v as in the whole diagram", l.at, got, want)
+			t.Errorf("%s leaves the values %v undrawn, want %v as in the whole diagram", l.addr, got, want)
 		}
 		if l.isOpeningFailure() || l.showsVersus() {
 			continue
 		}
-		var group any = part.At.Setup
-		if part.IsArranged() {
-			group = l.Name + " " + part.At.Setup.Words()
+		var group any = narrated.Address.Setup
+		if narrated.IsArranged() {
+			group = l.Name + " " + narrated.Address.Setup.Label()
 		}
 		if earlier, ok := layouts[group]; ok && !slices.Equal(all, earlier) {
 			t.Errorf("%s has the places\n%q, after\n%q\nwant the same places",
-				l.at, slices.Compact(slices.Clone(all)), slices.Compact(earlier))
+				l.addr, slices.Compact(slices.Clone(all)), slices.Compact(earlier))
 		}
 		layouts[group] = all
 	}
@@ -146,7 +146,7 @@ func TestOpeningShowsItsFailure(t *testing.T) {
 			t.Fatal(err)
 		}
 		if !strings.Contains(html.String(), "harm badged") {
-			t.Errorf("%s hides the failure", l.at)
+			t.Errorf("%s hides the failure", l.addr)
 		}
 	}
 }
@@ -155,7 +155,7 @@ func TestChapterDrawsOnlyUsedLogSlots(t *testing.T) {
 	want := map[string]int{"hdds-16832/stranded": 5, "hdds-17579/queued": 3} // a log that is mostly used stays whole
 	got := map[string]int{}
 	eachChapter(t, func(l shownChapter) {
-		name := l.at.Scenario.ID + "/" + l.Name
+		name := l.addr.Scenario.ID + "/" + l.Name
 		for _, n := range l.newDiagram().Scene.Nodes {
 			if want[name] > 0 {
 				got[name] = max(got[name], len(n.Place("Raft log").Items))

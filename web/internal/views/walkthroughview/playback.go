@@ -23,8 +23,8 @@ func (ch shownChapter) playbackRange() playback {
 	if ch.isReaderNote() {
 		return ch.notePlayback()
 	}
-	part := ch.shownPart()
-	end := part.At.Step
+	narrated := ch.shownPart()
+	end := narrated.Address.Step
 	none := playback{from: end, to: end}
 	if t := ch.shownTrial(); t != nil {
 		return playback{from: t.From, to: end, showsStart: true}
@@ -37,10 +37,10 @@ func (ch shownChapter) playbackRange() playback {
 	}
 	if ch.isTurnDone() && ch.Move != nil && ch.Move.IsFlip() {
 		flipped := ch.Move.At
-		if flipped.Setup != part.At.Setup || flipped.Step > end {
+		if flipped.Setup != narrated.Address.Setup || flipped.Step > end {
 			return none
 		}
-		if !slices.Equal(flipped.Schedule[:flipped.Step], part.At.Schedule[:flipped.Step]) {
+		if !slices.Equal(flipped.Schedule[:flipped.Step], narrated.Address.Schedule[:flipped.Step]) {
 			return none
 		}
 		return playback{from: flipped.Step, to: end, showsStart: true}
@@ -55,7 +55,7 @@ func (ch shownChapter) playbackRange() playback {
 		}
 		previous = ch.whole.Chapters[ch.index-1].Shown
 	}
-	if step, fresh, back := part.Since(previous); !fresh && !back {
+	if step, fresh, back := narrated.Since(previous); !fresh && !back {
 		return playback{from: step, to: end}
 	}
 	if ch.index == 1 && ch.beginsWithFailure() && !ch.isTurnDone() { // after the opening failure, the walkthrough starts over from step 0
@@ -122,7 +122,7 @@ func (ch shownChapter) nextButtonAttrs(at address.Chapter) templ.Attributes {
 
 // addressAfterPlayback returns the chapter's address once its steps have played.
 func (ch shownChapter) addressAfterPlayback() address.Chapter {
-	at := ch.at
+	at := ch.addr
 	at.HasStep = false
 	at.Step = 0
 	return at

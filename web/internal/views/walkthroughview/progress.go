@@ -33,13 +33,13 @@ func (ch shownChapter) listCells(isWanted func(key string) bool) string {
 // withKnownCells returns the chapter's address with its lists of cells cleaned up. Each list keeps only open
 // cells, without duplicates and in the order of the grid.
 func (ch shownChapter) withKnownCells() address.Chapter {
-	at := ch.at
-	at.Seen = ch.listCells(func(key string) bool { return lists(ch.at.Seen, key) })
-	at.Tried = ch.listCells(func(key string) bool { return lists(ch.at.Tried, key) && !lists(ch.at.Seen, key) })
+	at := ch.addr
+	at.Seen = ch.listCells(func(key string) bool { return lists(ch.addr.Seen, key) })
+	at.Tried = ch.listCells(func(key string) bool { return lists(ch.addr.Tried, key) && !lists(ch.addr.Seen, key) })
 	if at.Marks != noFailure || ch.Experiment == nil {
 		at.Marks = ch.listCells(ch.isMarked)
 	}
-	if ch.at.Guess != "" {
+	if ch.addr.Guess != "" {
 		at.Marks = "" // a page predicts either one cell by a guess, or all cells by marks
 	}
 	return at
@@ -47,7 +47,7 @@ func (ch shownChapter) withKnownCells() address.Chapter {
 
 // isListed reports whether the address lists a cell as tried, with or without a prediction.
 func (ch shownChapter) isListed(key string) bool {
-	return lists(ch.at.Tried, key) || lists(ch.at.Seen, key)
+	return lists(ch.addr.Tried, key) || lists(ch.addr.Seen, key)
 }
 
 // isTried reports whether the reader has seen the end of a cell's run.
@@ -57,13 +57,13 @@ func (ch shownChapter) isTried(t *walkthrough.Trial) bool {
 
 // isUntouched reports whether the reader has yet to try the first cell.
 func (ch shownChapter) isUntouched() bool {
-	return ch.at.Tried == "" && ch.at.Seen == "" && ch.shownTrial() == nil
+	return ch.addr.Tried == "" && ch.addr.Seen == "" && ch.shownTrial() == nil
 }
 
 // isBetweenResults reports whether a cell plays after the reader has seen a result. The introduction then stays the
 // small premise that it was beside that result.
 func (ch shownChapter) isBetweenResults() bool {
-	return ch.Experiment != nil && ch.isPlayingChoice() && (ch.at.Tried != "" || ch.at.Seen != "")
+	return ch.Experiment != nil && ch.isPlayingChoice() && (ch.addr.Tried != "" || ch.addr.Seen != "")
 }
 
 // nextPoint returns the first cell that the author wants every reader to see (IsPoint) and that this reader has
@@ -91,7 +91,7 @@ func (ch shownChapter) showsResultOf(t *walkthrough.Trial) bool {
 // reader has made no prediction.
 func (ch shownChapter) withProgress() address.Chapter {
 	t := ch.restingTrial()
-	at := ch.at
+	at := ch.addr
 	if t == nil || ch.isListed(t.Key) {
 		return at
 	}

@@ -98,7 +98,7 @@ func (ch shownChapter) questionPanel() templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if c.Key == ch.at.Guess {
+				if c.Key == ch.addr.Guess {
 					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, " aria-current=\"true\"")
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
@@ -218,7 +218,7 @@ func (ch shownChapter) answerResultPanel() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			var templ_7745c5c3_Var8 = []any{"panel sunk outcome", templ.KV("o", ch.at.Answer == ch.Ask.Answer().Key), templ.KV("wrong", isWrong)}
+			var templ_7745c5c3_Var8 = []any{"panel sunk outcome", templ.KV("o", ch.addr.Answer == ch.Ask.Answer().Key), templ.KV("wrong", isWrong)}
 			templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var8...)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -359,7 +359,7 @@ func (ch shownChapter) explainedChoices() templ.Component {
 			return templ_7745c5c3_Err
 		}
 		for i, c := range ch.Ask.Choices {
-			isChosen := c.Key == ch.at.Answer
+			isChosen := c.Key == ch.addr.Answer
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 27, "<li>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -441,15 +441,15 @@ func (ch shownChapter) explainedChoices() templ.Component {
 				}
 			}
 			if c.Where != "" {
-				c.At.Left = ch.at.Plain()
+				c.At.FromChapter = ch.addr.Plain()
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 35, "<small><a href=\"")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var17 string
-				templ_7745c5c3_Var17, templ_7745c5c3_Err = templruntime.NewAttributeExpression(ch.Places.Href(c.At)).ResolveURL(ctx)
+				templ_7745c5c3_Var17, templ_7745c5c3_Err = templruntime.NewAttributeExpression(ch.URLs.Href(c.At)).ResolveURL(ctx)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/walkthroughview/question.templ`, Line: 98, Col: 45}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/walkthroughview/question.templ`, Line: 98, Col: 43}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var17)
 				if templ_7745c5c3_Err != nil {
@@ -476,7 +476,7 @@ func (ch shownChapter) explainedChoices() templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var18 string
-		templ_7745c5c3_Var18, templ_7745c5c3_Err = templruntime.NewAttributeExpression(ch.Places.Path(ch.at.Plain().String())).ResolveURL(ctx)
+		templ_7745c5c3_Var18, templ_7745c5c3_Err = templruntime.NewAttributeExpression(ch.URLs.Path(ch.addr.Plain().String())).ResolveURL(ctx)
 		if templ_7745c5c3_Err != nil {
 			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/walkthroughview/question.templ`, Line: 108, Col: 67}
 		}

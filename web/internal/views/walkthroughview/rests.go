@@ -9,7 +9,7 @@ func (ch shownChapter) trialRests(t *walkthrough.Trial) (rests []int) {
 	run := t.Trace()
 	known := ch.lastKnownStep(t)
 	var lastKeyEvent []int
-	for step := t.From + 1; step <= t.At.Step; step++ {
+	for step := t.From + 1; step <= t.Address.Step; step++ {
 		event := run.KeyEvent(step)
 		if event.Name == "" {
 			continue
@@ -45,7 +45,7 @@ func lastSharedStep(a, b *walkthrough.Trial) int {
 		return 0
 	}
 	runA, runB := a.Trace(), b.Trace()
-	last := min(a.At.Step, b.At.Step)
+	last := min(a.Address.Step, b.Address.Step)
 	for step := a.From + 1; step <= last; step++ {
 		if runA.Event(step).Code != runB.Event(step).Code || runA.KeyEvent(step).Caption != runB.KeyEvent(step).Caption {
 			return step - 1

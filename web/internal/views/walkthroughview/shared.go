@@ -14,9 +14,9 @@ import (
 	"interleave/engine/teach/notes"
 	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
 	"interleave/web/internal/setupwords"
 	"interleave/web/internal/steprun"
+	"interleave/web/internal/urls"
 	"interleave/web/internal/views/notesview"
 	"interleave/web/internal/views/stepview"
 	"interleave/web/internal/views/stepview/headline"
@@ -27,7 +27,7 @@ import (
 const maxPlaybackSteps = 100
 
 // isReaderNote reports whether the chapter is one of a reader's notes, which the link carries.
-func (ch shownChapter) isReaderNote() bool { return ch.at.Text != "" }
+func (ch shownChapter) isReaderNote() bool { return ch.addr.Text != "" }
 
 // isNoted reports whether a reader's note points at a place of a node.
 func (ch shownChapter) isNoted(n scene.Node, p scene.Place) bool {
@@ -37,10 +37,10 @@ func (ch shownChapter) isNoted(n scene.Node, p scene.Place) bool {
 // notePlayback returns the steps that play before a reader's note: from the previous note, or from
 // where the runs of the two diverge.
 func (ch shownChapter) notePlayback() playback {
-	to := ch.Shown.At
+	to := ch.Shown.Address
 	w := playback{from: max(0, to.Step-maxPlaybackSteps), to: to.Step, isOptional: ch.index == 0}
 	if ch.index > 0 {
-		before := ch.whole.Chapters[ch.index-1].Shown.At
+		before := ch.whole.Chapters[ch.index-1].Shown.Address
 		w.from = max(w.from, notes.SharedSteps(before, to))
 		w.showsStart = before.Setup != to.Setup || before.Step != w.from
 	}
@@ -73,13 +73,13 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 
 	p := notePage{Page: v.chapter(c.whole, c.at, link, short), stop: stop}
 	p.chapter.notedPlaces = stop.PlacesIn(drawn.Scene)
-	step := stepview.NewPage(steprun.New(v.Places, v.Replays, p.chapter.shownState(), v.OnPanic), "", short)
+	step := stepview.NewPage(steprun.New(v.URLs, v.Replays, p.chapter.shownState(), v.OnPanic), "", short)
 	p.verdict = step.Headline.State()
 	p.Notices = step.Notices
 	p.Sheets = step.Sheets
 	p.Heading = step.Heading
 	// The section is empty, because a reader's notes are not the report's walkthrough.
-	p.Report = places.Report(v.Places, stop.State.Setup, "", map[page.Section]string{page.SectionStep: p.Stepping})
+	p.Report = urls.Report(v.URLs, stop.State.Setup, "", map[page.Section]string{page.SectionStep: p.Stepping})
 	if stop.Problem != "" {
 		p.Notices = append(p.Notices, page.Notice{Text: stop.Problem})
 	}
@@ -89,7 +89,7 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 	}
 	p.Share.What = fmt.Sprintf("All notes, beginning at number %d", i+1)
 	p.Share.OfNotes = true
-	p.Share.Save = v.Places.Path(notesview.DraftPath(c.at.Scenario) + "/export")
+	p.Share.Save = v.URLs.Path(notesview.DraftPath(c.at.Scenario) + "/export")
 	p.Share.Formats = nil
 	for _, f := range export.NoteFormats(c.at.Scenario) {
 		p.Share.Formats = append(p.Share.Formats, page.Option{Value: f.Name, Label: f.Title})
@@ -101,7 +101,7 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 
 // diagramLegend returns the legend of the marks on the diagram.
 func (p notePage) diagramLegend() templ.Component {
-	if p.chapter.at.Scenario.FromFile() {
+	if p.chapter.addr.Scenario.FromFile() {
 		return diagram.TreeLegend(false)
 	}
 	return p.diagram.UsedLegend(p.chapter.diagramOptions(p.diagram, ""))
@@ -113,5 +113,5 @@ func (ch shownChapter) returnAddress() address.Chapter {
 	if ch.isReaderNote() {
 		return address.Chapter{}
 	}
-	return ch.at.Plain()
+	return ch.addr.Plain()
 }

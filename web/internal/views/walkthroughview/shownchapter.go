@@ -19,7 +19,7 @@ type shownChapter struct {
 	walkthrough.Chapter
 	whole       *walkthrough.Walkthrough
 	index       int // position in whole.Chapters
-	at          address.Chapter
+	addr        address.Chapter
 	lecture     *walkthrough.Lecture // nil outside a lecture
 	position    int                  // in lecture.Stops
 	leftLecture *walkthrough.Lecture // in a primer, the lecture that has led there; or nil
@@ -30,7 +30,7 @@ type shownChapter struct {
 
 func (v View) newShownChapter(whole *walkthrough.Walkthrough, at address.Chapter) shownChapter {
 	i, _ := walkthrough.Find(whole.Abouts(), at)
-	l := shownChapter{View: v, Chapter: whole.Chapters[i], whole: whole, index: i, at: at}
+	l := shownChapter{View: v, Chapter: whole.Chapters[i], whole: whole, index: i, addr: at}
 	l.lecture, l.position = walkthrough.FindStop(v.Lectures, at)
 	if whole.IsPrimer {
 		l.leftLecture = l.lecture
@@ -66,31 +66,31 @@ func resolve(at address.Chapter, whole *walkthrough.Walkthrough) (to address.Cha
 	}
 	at.N = 0
 	at.Name = whole.Chapters[i].Name
-	l := shownChapter{Chapter: whole.Chapters[i], whole: whole, index: i, at: at}
+	l := shownChapter{Chapter: whole.Chapters[i], whole: whole, index: i, addr: at}
 	if l.asksOnlyOrder() { // an older link may hold the answer to a question that has been removed
-		if l.at.Guess != ownOrderGuess || l.at.Answer == "" {
-			l.at.Guess = ""
+		if l.addr.Guess != ownOrderGuess || l.addr.Answer == "" {
+			l.addr.Guess = ""
 		}
-		if l.at.Answer != "" && !walkthrough.IsDetourKey(l.at.Answer) {
-			l.at.Answer = address.Revealed
+		if l.addr.Answer != "" && !walkthrough.IsDetourKey(l.addr.Answer) {
+			l.addr.Answer = address.Revealed
 		}
 	} else if l.isTurnDone() && !l.revealsVote() {
-		l.at.Guess = "" // the chapter's form always submits the guess
+		l.addr.Guess = "" // the chapter's form always submits the guess
 	}
 	if !l.hasValidAddress() {
-		l.at = l.addressAfterPlayback()
+		l.addr = l.addressAfterPlayback()
 	}
 	if !l.hasValidAddress() {
-		l.at = l.at.Plain()
+		l.addr = l.addr.Plain()
 	}
-	l.at = l.withKnownCells()
+	l.addr = l.withKnownCells()
 	if note != "" {
-		return l.at, note, true
+		return l.addr, note, true
 	}
 	if isFormer || (digest != "" && digest != l.digest()) {
 		note = "The walkthrough has changed since this link was made."
 	}
-	return l.at, note, true
+	return l.addr, note, true
 }
 
 // digest returns the digest of the state shown.
@@ -119,7 +119,7 @@ func (ch shownChapter) hasValidAddress() bool {
 	isOffered := func(key string) bool {
 		return ch.Ask != nil && slices.ContainsFunc(ch.Ask.Choices, func(c walkthrough.Choice) bool { return c.Key == key })
 	}
-	at := ch.at
+	at := ch.addr
 	switch w := ch.playbackRange(); {
 	case at.HasStep && (at.Step < w.from || at.Step >= w.to):
 		return false
@@ -149,21 +149,21 @@ func (ch shownChapter) hasValidAddress() bool {
 
 // revealsVote reports whether the page shows the run of the experiment's cell on which a class has just voted.
 func (ch shownChapter) revealsVote() bool {
-	return ch.shownTrial() != nil && ch.at.Guess == ch.at.Answer
+	return ch.shownTrial() != nil && ch.addr.Guess == ch.addr.Answer
 }
 
 // isTurnDone reports whether the reader has answered the chapter's question and made its move.
 func (ch shownChapter) isTurnDone() bool {
-	return ch.Waits() && ch.at.Answer != "" && ch.chosenDetour() == nil
+	return ch.Waits() && ch.addr.Answer != "" && ch.chosenDetour() == nil
 }
 
 // isTurnPending reports whether the reader's turn is still to come.
-func (ch shownChapter) isTurnPending() bool { return ch.Waits() && ch.at.Answer == "" }
+func (ch shownChapter) isTurnPending() bool { return ch.Waits() && ch.addr.Answer == "" }
 
 // isPlayingChoice reports whether the steps that the reader has chosen are still playing. The page
 // tells their result afterwards.
 func (ch shownChapter) isPlayingChoice() bool {
-	return ch.Waits() && ch.at.Answer != "" && ch.at.HasStep
+	return ch.Waits() && ch.addr.Answer != "" && ch.addr.HasStep
 }
 
 // narrationHTML returns the text above the diagram, as HTML.
@@ -212,24 +212,24 @@ func (ch shownChapter) answeredQuestionHTML() string {
 
 // waitsForReader reports whether the reader can answer or move now: the turn is pending, and no
 // steps are playing.
-func (ch shownChapter) waitsForReader() bool { return ch.isTurnPending() && !ch.at.HasStep }
+func (ch shownChapter) waitsForReader() bool { return ch.isTurnPending() && !ch.addr.HasStep }
 
 // shownPart returns the part of the chapter that the page shows.
-func (ch shownChapter) shownPart() walkthrough.Part {
+func (ch shownChapter) shownPart() walkthrough.NarratedState {
 	switch d := ch.chosenDetour(); {
 	case ch.shownTrial() != nil:
-		return ch.shownTrial().Part
+		return ch.shownTrial().NarratedState
 	case ch.votedTrial() != nil:
-		part := ch.votedTrial().Part
-		part.Text = ch.Before.Text
-		part.At = part.At.At(ch.votedTrial().From).Dropped()
-		return part
+		narrated := ch.votedTrial().NarratedState
+		narrated.Text = ch.Before.Text
+		narrated.Address = narrated.Address.AtStep(ch.votedTrial().From).Truncated()
+		return narrated
 	case d != nil && d.Text == "":
-		part := d.Part
-		part.Text = ch.Before.Text
-		return part
+		narrated := d.NarratedState
+		narrated.Text = ch.Before.Text
+		return narrated
 	case d != nil:
-		return d.Part
+		return d.NarratedState
 	case ch.isTurnDone():
 		return ch.Shown
 	}
@@ -258,11 +258,11 @@ func (ch shownChapter) chapterNumberLabel() string {
 	return fmt.Sprintf("Chapter %d of %d", n, of)
 }
 
-func (ch shownChapter) addressURL(at address.Chapter) string { return ch.Places.Path(at.String()) }
+func (ch shownChapter) addressURL(at address.Chapter) string { return ch.URLs.Path(at.String()) }
 
 // chapterAddress returns the address of another chapter of the same walkthrough.
 func (ch shownChapter) chapterAddress(c walkthrough.Chapter) address.Chapter {
-	return address.Chapter{Scenario: ch.at.Scenario, Name: c.Name, Lecture: ch.at.Lecture, Text: ch.at.Text}
+	return address.Chapter{Scenario: ch.addr.Scenario, Name: c.Name, Lecture: ch.addr.Lecture, Text: ch.addr.Text}
 }
 
 func (ch shownChapter) chapterURL(c walkthrough.Chapter) string {
@@ -272,7 +272,7 @@ func (ch shownChapter) chapterURL(c walkthrough.Chapter) string {
 // addressAfterChoice returns the address after the reader has chosen the answer with this key. If a
 // move follows, the choice is only a guess until then.
 func (ch shownChapter) addressAfterChoice(key string) address.Chapter {
-	at := ch.at.Plain()
+	at := ch.addr.Plain()
 	if ch.Move != nil {
 		at.Guess = key
 	} else {
@@ -284,7 +284,7 @@ func (ch shownChapter) addressAfterChoice(key string) address.Chapter {
 // previousSlide returns where Page Up leads in the mode "Present": from an answer back to its question, and from a
 // question to the previous chapter's answer. ok is false if Page Up does the same as Back.
 func (ch shownChapter) previousSlide() (at address.Chapter, ok bool) {
-	if ch.at.Answer != "" {
+	if ch.addr.Answer != "" {
 		return ch.withProgress().Plain(), true
 	}
 	at, ok = ch.previousChapter()
@@ -299,7 +299,7 @@ func (ch shownChapter) previousSlide() (at address.Chapter, ok bool) {
 // of the reader's turn. ok is false after the last chapter.
 func (ch shownChapter) nextButtonTarget() (at address.Chapter, label string, ok bool) {
 	switch {
-	case ch.Waits() && ch.at.HasStep, ch.isPlayingLeadIn():
+	case ch.Waits() && ch.addr.HasStep, ch.isPlayingLeadIn():
 		return ch.addressAfterPlayback(), "Next", true
 	case ch.votedTrial() != nil:
 		return ch.trialAddress(ch.votedTrial()), "Try it", true

@@ -24,7 +24,7 @@ func (ch shownChapter) timelines() []timeline.Drawing {
 	if !ok || d.Last == 0 {
 		return nil
 	}
-	if ch.Move.Rival() == nil && !hasEventBy(d, ch.First().At.Step) {
+	if ch.Move.Rival() == nil && !hasEventBy(d, ch.First().Address.Step) {
 		return nil // still none after the reader's move, or the page would shift
 	}
 	d.Step = ch.shownState().Step
@@ -39,14 +39,14 @@ func hasEventBy(d timeline.Drawing, step int) bool {
 
 // timelineOf draws the run of a part up to its step. ok is false if the run has no extended run, or the
 // chapter looks at one node alone.
-func (ch shownChapter) timelineOf(p walkthrough.Part) (d timeline.Drawing, ok bool) {
-	f := analysis.Analyze(ch.Replays.Known(), p.At).Extended
+func (ch shownChapter) timelineOf(p walkthrough.NarratedState) (d timeline.Drawing, ok bool) {
+	f := analysis.Analyze(ch.Replays.CachedOnly(), p.Address).Extended
 	if f == nil {
 		return d, false
 	}
 	run := timeline.OfExtendedRun(f)
-	drawn := len(p.At.Scenario.Components)
-	for _, c := range p.At.Scenario.Components {
+	drawn := len(p.Address.Scenario.Components)
+	for _, c := range p.Address.Scenario.Components {
 		if p.OmitsNode(scene.Node{Key: c.Key}) {
 			run = run.WithoutNode(c.Key)
 			drawn--
@@ -58,7 +58,7 @@ func (ch shownChapter) timelineOf(p walkthrough.Part) (d timeline.Drawing, ok bo
 	if ch.whole.IsExplicit && !ch.hasNamedWindow() {
 		run = run.WithoutWindow()
 	}
-	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: p.At.Step}, true
+	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: p.Address.Step}, true
 }
 
 // hasNamedWindow reports whether the walkthrough has spoken of the race window by now.
@@ -75,7 +75,7 @@ func (ch shownChapter) hasNamedWindow() bool {
 func (ch shownChapter) orderTimelines() []timeline.Drawing {
 	rival := ch.Move.Rival()
 	failing, ok := ch.timelineOf(ch.Shown)
-	other, hasOther := ch.timelineOf(rival.Part)
+	other, hasOther := ch.timelineOf(rival.NarratedState)
 	if !ok || !hasOther {
 		return nil
 	}

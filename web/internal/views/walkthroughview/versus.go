@@ -18,14 +18,14 @@ func (ch shownChapter) showsVersus() bool {
 
 // newOtherDiagram draws the lower run. During playback it is at the same step as the upper one.
 func (ch shownChapter) newOtherDiagram() *diagram.Diagram {
-	at := ch.Versus.Other.At
+	at := ch.Versus.Other.Address
 	since := at.Step
-	if ch.at.HasStep && ch.at.Step <= at.Step {
-		at = at.At(ch.at.Step)
-		since = max(ch.playbackRange().from, ch.at.Step-1)
+	if ch.addr.HasStep && ch.addr.Step <= at.Step {
+		at = at.AtStep(ch.addr.Step)
+		since = max(ch.playbackRange().from, ch.addr.Step-1)
 	}
 	st := diagram.New(at.Scenario, analysis.ReplayWith(ch.Replays.Replay, at).Trace, at.Step, since)
-	diagram.NewAnnotator(analysis.Analyze(ch.Replays.Known(), at)).Annotate(st, at.Step)
+	diagram.NewAnnotator(analysis.Analyze(ch.Replays.CachedOnly(), at)).Annotate(st, at.Step)
 	return st.Cut(ch.onlyComparedPlaces)
 }
 
@@ -63,11 +63,11 @@ func (ch shownChapter) versusOptions(st, upper *diagram.Diagram, id, label strin
 // showsCure reports whether the lower run may have the green cell. That is so at the end of a summary whose upper run
 // fails unpatched, and whose lower run has the patch on some node and does not fail.
 func (ch shownChapter) showsCure() bool {
-	if !ch.Summary || ch.at.HasStep {
+	if !ch.Summary || ch.addr.HasStep {
 		return false
 	}
-	upper := ch.Shown.At
-	lower := ch.Versus.Other.At
+	upper := ch.Shown.Address
+	lower := ch.Versus.Other.Address
 	unpatched, ok := compare.WithRole(upper.Setup, engine.SetupUnpatched)
 	if !ok || upper.Setup != unpatched || !hasPatchedNode(lower.Setup) {
 		return false
@@ -87,5 +87,5 @@ func hasPatchedNode(setup engine.Setup) bool {
 
 // failsWhenLeftAlone reports whether a run fails in its own steps or in its tail.
 func (ch shownChapter) failsWhenLeftAlone(at address.Address) bool {
-	return analysis.Analyze(ch.Replays.Known(), at).Extended.Marks.Failure >= 0
+	return analysis.Analyze(ch.Replays.CachedOnly(), at).Extended.Landmarks.Failure >= 0
 }

@@ -13,8 +13,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/export/runjson"
-	"interleave/engine/recording"
 	"interleave/engine/sentences"
+	"interleave/engine/traceinfo"
 )
 
 // OutputWriter records the first write error and cancels the command.
@@ -114,9 +114,9 @@ func NewLogger(cmd *cobra.Command, level slog.Level) *slog.Logger {
 // "not required".
 func VerdictSignAndWord(o engine.Outcome, optional bool) (sign, word string) {
 	switch {
-	case o == engine.Broken && optional:
+	case o == engine.Violated && optional:
 		return "○ ", "not required"
-	case o == engine.Broken:
+	case o == engine.Violated:
 		return "✕ ", o.Word()
 	case o == engine.Reached && optional: // such as the dead end of a graph
 		return "· ", o.Word()
@@ -138,7 +138,7 @@ func SignIfApplicable(sign, inapplicable string) string {
 // returns text alone: there the user cannot choose events, and a code like s2 could be mistaken for a
 // process.
 func PrefixWithEventCode(s *engine.Scenario, e engine.EventInfo, text string) string {
-	if !recording.Of(s).Origin.CanBranch() {
+	if !traceinfo.Of(s).Origin.CanBranch() {
 		return text
 	}
 	return e.Code + "  " + text

@@ -29,7 +29,7 @@ type Program struct {
 
 	// Searches, if it is set, gives step and export their search results. Tests set it so that several commands
 	// share one search.
-	Searches analysis.Source
+	Searches analysis.Backend
 }
 
 // cli.Main returns one of these exit codes.

@@ -82,7 +82,7 @@ func DraftWalkthroughErrors(s *engine.Scenario) (all []string) {
 		return nil
 	}
 	var err error
-	if f := engine.Contain(func() { _, err = walkthrough.Read(s) }); f != nil {
+	if f := engine.CatchPanic(func() { _, err = walkthrough.Read(s) }); f != nil {
 		err = f
 	}
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
 	"interleave/engine/claim"
-	"interleave/engine/report/claims"
+	"interleave/engine/report/claimcheck"
 )
 
 const claimsLong = `Test every claim of a report against the model.
@@ -36,17 +36,17 @@ func Claims(p *app.Program) *cobra.Command {
 			unmet := false
 			for _, s := range selected {
 				p.PrintText(s.ID + " · " + s.Title + "\n\n")
-				var rows []claims.Row
-				search := claims.Once()
+				var rows []claimcheck.Row
+				search := claimcheck.Once()
 				for _, c := range s.Claims {
-					r, err := claims.Execute(cmd.Context(), s, c, search)
+					r, err := claimcheck.Execute(cmd.Context(), s, c, search)
 					if err != nil {
 						return err
 					}
 					rows = append(rows, r)
 					p.PrintResult(claimResult{r, s, p.Base.String()})
 				}
-				score := claims.Count(rows)
+				score := claimcheck.Count(rows)
 				p.PrintText(score.String() + "\n")
 				unmet = unmet || score.Unmet > 0
 			}
@@ -57,23 +57,23 @@ func Claims(p *app.Program) *cobra.Command {
 
 // claimResult is the result of testing one claim.
 type claimResult struct {
-	claims.Row
+	claimcheck.Row
 	scenario *engine.Scenario
 	base     string // prefix of links
 }
 
 // ClaimJSON is the JSON output of viz claims for one claim.
 type ClaimJSON struct {
-	ID        string       `json:"id" says:"ID of the claim"`
-	Scenario  string       `json:"scenario" says:"ID of the report"`
-	Text      string       `json:"text" says:"the claim, in a sentence"`
-	Label     claim.Label  `json:"label" says:"the report's evidence: run, read, argued or context; or model for a finding that is in no report"`
-	LabelNote string       `json:"labelNote" says:"the rest of the report's label"`
-	Shown     claims.Shown `json:"shown" says:"how the model shows the claim: preset, search or context"`
-	Link      *string      `json:"link" says:"path and query of the page; null when there is none"`
-	Expected  string       `json:"expected" says:"expected result of the claim's test; empty for context"`
-	Got       string       `json:"got" says:"actual result"`
-	Met       *bool        `json:"met" says:"whether the two are equal; null for context"`
+	ID        string           `json:"id" says:"ID of the claim"`
+	Scenario  string           `json:"scenario" says:"ID of the report"`
+	Text      string           `json:"text" says:"the claim, in a sentence"`
+	Label     claim.Label      `json:"label" says:"the report's evidence: run, read, argued or context; or model for a finding that is in no report"`
+	LabelNote string           `json:"labelNote" says:"the rest of the report's label"`
+	Shown     claimcheck.Shown `json:"shown" says:"how the model shows the claim: preset, search or context"`
+	Link      *string          `json:"link" says:"path and query of the page; null when there is none"`
+	Expected  string           `json:"expected" says:"expected result of the claim's test; empty for context"`
+	Got       string           `json:"got" says:"actual result"`
+	Met       *bool            `json:"met" says:"whether the two are equal; null for context"`
 }
 
 func (r claimResult) JSON() any {
@@ -88,7 +88,7 @@ func (r claimResult) JSON() any {
 		Expected:  c.Expected,
 		Got:       r.Seen.Got,
 	}
-	if r.Shown != claims.ByContext {
+	if r.Shown != claimcheck.ByContext {
 		j.Met = &r.Met
 	}
 	if r.Seen.Is() {
@@ -106,12 +106,12 @@ func (r claimResult) Text() string {
 	var out app.TextBuilder
 	c := r.Claim
 	with := func(run string) string { return "with " + strings.ReplaceAll(run, "; ", ", then ") }
-	if r.Shown == claims.ByContext {
+	if r.Shown == claimcheck.ByContext {
 		out.WriteLine("· ", c.ID, "  ", string(c.Label), "\n    ", c.Text, "\n    not in the model\n")
 		return out.String()
 	}
 	label := string(c.Label)
-	if note := claims.SpellNote(c); note != "" {
+	if note := claimcheck.SpellNote(c); note != "" {
 		label += ", " + note
 	}
 	out.WriteLine(map[bool]string{true: "✓ ", false: "✕ "}[r.Met], c.ID, "  ", label, "\n    ", c.Text)

@@ -20,7 +20,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/explore"
 	"interleave/engine/explore/ask"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 	"interleave/engine/verdict"
 )
 
@@ -150,7 +150,7 @@ func runCheck(p *app.Program, cmd *cobra.Command, o checkOptions, args []string)
 	if o.all != "" {
 		return checkAll(p, cmd, o, start.At.Scenario)
 	}
-	at := start.At.Under(setup)
+	at := start.At.WithSetup(setup)
 	var c checkResult
 	switch {
 	case o.runs > 0 && at.Scenario.FromFile():
@@ -159,7 +159,7 @@ func runCheck(p *app.Program, cmd *cobra.Command, o checkOptions, args []string)
 		if c, err = answerQuestion(p, cmd, o, at); err != nil {
 			return err
 		}
-	case recording.Of(at.Scenario).Origin == recording.OriginLog: // one run without properties, so there is nothing to search
+	case traceinfo.Of(at.Scenario).Origin == traceinfo.OriginLog: // one run without properties, so there is nothing to search
 		steps := len(at.Scenario.Run)
 		result := explore.Result{
 			States:      steps + 1,
@@ -168,7 +168,7 @@ func runCheck(p *app.Program, cmd *cobra.Command, o checkOptions, args []string)
 			Ended:       explore.Exhausted,
 			Complete:    true,
 		}
-		c = checkResult{at: at.At(0).Dropped(), result: result}
+		c = checkResult{at: at.AtStep(0).Truncated(), result: result}
 	default:
 		c = searchSetup(p, cmd, o, at, nil)
 	}
@@ -202,48 +202,48 @@ func (c checkResult) exitError() error {
 		return app.ExitError(app.ExitUnknown)
 	}
 	_, hasFinding := c.graphViolationStatus()
-	isUnknown := c.isOpen() || c.result.Simulation != nil || recording.Of(c.at.Scenario).MayBeCounterexample
+	isUnknown := c.isOpen() || c.result.Simulation != nil || traceinfo.Of(c.at.Scenario).MayBeCounterexample
 	return app.ExitErrorFor(hasFinding || c.isViolated(), isUnknown)
 }
 
 // partialGraphLacksAnswer reports whether --ask found no matching state in a state graph that is
 // known to be incomplete. The missing part may have one, so the answer is unknown.
 func (c checkResult) partialGraphLacksAnswer() bool {
-	if c.question == nil || recording.CoverageOf(c.at.Setup) != recording.CoveragePartial {
+	if c.question == nil || traceinfo.CoverageOf(c.at.Setup) != traceinfo.CoveragePartial {
 		return false
 	}
-	return !slices.ContainsFunc(c.result.Answers, explore.Answer.Found)
+	return !slices.ContainsFunc(c.result.Answers, explore.PropertyResult.HasSchedule)
 }
 
 // graphViolationStatus reports in ok whether the counterexample that was opened with a state graph
 // also occurs in this setup. If so, status is the line to print. ok is false with --ask.
 func (c checkResult) graphViolationStatus() (status string, ok bool) {
 	s := c.at.Scenario
-	if recording.Of(s).Finding == nil || c.question != nil {
+	if traceinfo.Of(s).Finding == nil || c.question != nil {
 		return "", false
 	}
 	run := analysis.Replay(address.Of(s, c.at.Setup, s.Run))
 	if run.Status() == analysis.Violated {
 		return run.Summary(), true
 	}
-	a, _ := c.result.Answer(recording.Of(s).Finding.Property)
-	return fmt.Sprintf("%s: %s", analysis.Violated, recording.Of(s).Finding.Title), a.Verdict == engine.Reached
+	a, _ := c.result.Answer(traceinfo.Of(s).Finding.Property)
+	return fmt.Sprintf("%s: %s", analysis.Violated, traceinfo.Of(s).Finding.Title), a.Verdict == engine.Reached
 }
 
 // judge returns the verdict on an answer, as the Check page has it.
-func (c checkResult) judge(a explore.Answer) verdict.Property {
+func (c checkResult) judge(a explore.PropertyResult) verdict.Property {
 	a.Schedule = slices.Concat(c.at.Schedule, a.Schedule)
 	return verdict.OfProperty(c.at.Setup, a)
 }
 
 // isViolated reports whether the search has found a required property violated.
 func (c checkResult) isViolated() bool {
-	return slices.ContainsFunc(c.result.Answers, func(a explore.Answer) bool { return c.judge(a).IsViolation() })
+	return slices.ContainsFunc(c.result.Answers, func(a explore.PropertyResult) bool { return c.judge(a).IsViolation() })
 }
 
 // isOpen reports whether the search has left a property undecided.
 func (c checkResult) isOpen() bool {
-	return c.result.Unknown() || slices.ContainsFunc(c.result.Answers, func(a explore.Answer) bool { return c.judge(a).IsOpen() })
+	return c.result.Unknown() || slices.ContainsFunc(c.result.Answers, func(a explore.PropertyResult) bool { return c.judge(a).IsOpen() })
 }
 
 // checkResult is the result of a finished search.
@@ -259,9 +259,9 @@ type checkResult struct {
 // runs instead of searching. It prints its progress to standard error.
 func searchSetup(p *app.Program, cmd *cobra.Command, o checkOptions, at address.Address, question *ask.Bound) checkResult {
 	if !o.from {
-		at = at.At(0)
+		at = at.AtStep(0)
 	}
-	at = at.Dropped()
+	at = at.Truncated()
 	search := explore.Search
 	if question != nil {
 		search = question.Search
@@ -296,7 +296,7 @@ func answerQuestion(p *app.Program, cmd *cobra.Command, o checkOptions, at addre
 	if err != nil {
 		return c, err
 	}
-	if recording.Of(at.Scenario).Origin.CanBranch() {
+	if traceinfo.Of(at.Scenario).Origin.CanBranch() {
 		return searchSetup(p, cmd, o, at, question), nil
 	}
 	// The file has a single recorded run, so other orders of its events cannot be tried.
@@ -306,12 +306,12 @@ func answerQuestion(p *app.Program, cmd *cobra.Command, o checkOptions, at addre
 		Depth:   len(run),
 		Within:  -1,
 		Ended:   explore.Bounded,
-		Answers: []explore.Answer{{Name: "ask", Kind: engine.KindReachable, Verdict: engine.Unknown, Loop: -1}},
+		Answers: []explore.PropertyResult{{Name: "ask", Kind: engine.KindReachable, Verdict: engine.Unknown, Loop: -1}},
 	}
 	if n := question.Step(engine.Replay(m, run), 0); n >= 0 {
 		r.Answers[0].Verdict = engine.Reached
 		r.Answers[0].Schedule = run[:n]
 		r.Ended = explore.Exhausted
 	}
-	return checkResult{at.At(0).Dropped(), p.Base.String(), r, question}, nil
+	return checkResult{at.AtStep(0).Truncated(), p.Base.String(), r, question}, nil
 }

@@ -88,7 +88,7 @@ func searchOrReuse(p *app.Program, cmd *cobra.Command, o checkOptions, at addres
 	m := at.Setup.Machine()
 	for _, earlier := range *done {
 		if engine.SameSearch(earlier.machine, m) {
-			return checkResult{at: at.At(0).Dropped(), base: p.Base.String(), result: earlier.result}
+			return checkResult{at: at.AtStep(0).Truncated(), base: p.Base.String(), result: earlier.result}
 		}
 	}
 	c := searchSetup(p, cmd, o, at, nil)
@@ -101,7 +101,7 @@ func searchOrReuse(p *app.Program, cmd *cobra.Command, o checkOptions, at addres
 // tableRow formats the result for the table of --all: the number of states, and a cell for each given
 // property, such as "✓", or "✕ 7" for a property that is violated after 7 events.
 func (c checkResult) tableRow(properties []string) string {
-	states := explore.Number(c.result.States)
+	states := explore.FormatNumber(c.result.States)
 	if !c.result.Complete {
 		states = "> " + states
 	}
@@ -110,7 +110,7 @@ func (c checkResult) tableRow(properties []string) string {
 		cell := "·"
 		if a, ok := c.result.Answer(property); ok {
 			cell = c.judge(a).Sign
-			if a.Found() {
+			if a.HasSchedule() {
 				cell += fmt.Sprint(" ", len(a.Schedule))
 			}
 		}
@@ -125,7 +125,7 @@ func (c checkResult) tableRow(properties []string) string {
 func selectedSetups(s *engine.Scenario, all string) iter.Seq2[string, engine.Setup] {
 	return func(yield func(string, engine.Setup) bool) {
 		if all == allFull {
-			yieldCombinations(s, nil, func(setup engine.Setup) bool { return yield(setup.Words(), setup) })
+			yieldCombinations(s, nil, func(setup engine.Setup) bool { return yield(setup.Label(), setup) })
 			return
 		}
 		for _, n := range s.Setups {

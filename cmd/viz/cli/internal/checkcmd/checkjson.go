@@ -8,8 +8,8 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/export/runjson"
-	"interleave/engine/recording"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
+	"interleave/engine/traceinfo"
 )
 
 // CheckJSON is the JSON output of viz check for one setup.
@@ -96,7 +96,7 @@ func (c checkResult) JSON() any {
 // addKnownResults adds what the text says beyond this one search.
 func (c checkResult) addKnownResults(j *CheckJSON) {
 	if c.passes() {
-		j.Scope = fix.Scope(c.at.Setup)
+		j.Scope = assess.Scope(c.at.Setup)
 		j.Earlier = earlierFailures(c.at.Setup)
 	}
 	if !hasPatchedNode(c.at.Setup) {
@@ -111,15 +111,15 @@ func (c checkResult) addKnownResults(j *CheckJSON) {
 	}
 }
 
-func (c checkResult) answerJSON(a explore.Answer) answerJSON {
+func (c checkResult) answerJSON(a explore.PropertyResult) answerJSON {
 	j := answerJSON{Name: a.Name, Kind: a.Kind, Verdict: a.Verdict, Required: !a.Optional, Reason: a.Reason, Schedule: []string{}}
 	foundNothing := a.Verdict == engine.Unknown || a.Verdict == engine.NotReached
 	if foundNothing || a.Finish != engine.NoFinish || a.Inapplicable != "" {
 		j.Reason = c.result.Sentence(a)
 	}
-	if a.Verdict == engine.NotReached && recording.Of(c.at.Scenario).Origin == recording.OriginGraph {
+	if a.Verdict == engine.NotReached && traceinfo.Of(c.at.Scenario).Origin == traceinfo.OriginGraph {
 		j.Reason = "not in this file"
-		if recording.CoverageOf(c.at.Setup) == recording.CoveragePartial {
+		if traceinfo.CoverageOf(c.at.Setup) == traceinfo.CoveragePartial {
 			j.Verdict = engine.Unknown
 		}
 	}
@@ -130,7 +130,7 @@ func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 	if c.result.Simulation != nil {
 		j.Runs = &a.Runs
 	}
-	if !a.Found() {
+	if !a.HasSchedule() {
 		return j
 	}
 	j.Schedule = runjson.Codes(c.answerEndAddress(a), 0)
@@ -146,7 +146,7 @@ func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 
 // answerEndAddress returns the address of the last step of the answer's example or counterexample. The
 // address includes the events that led to the state where the search began.
-func (c checkResult) answerEndAddress(a explore.Answer) address.Address {
+func (c checkResult) answerEndAddress(a explore.PropertyResult) address.Address {
 	schedule := append(c.at.Schedule[:len(c.at.Schedule):len(c.at.Schedule)], a.Schedule...)
 	at := address.Of(c.at.Scenario, c.at.Setup, schedule)
 	if c.question != nil {
@@ -157,7 +157,7 @@ func (c checkResult) answerEndAddress(a explore.Answer) address.Address {
 
 // answerLink returns the link to the run that the answer has found. ok is false if the run is too long
 // for a link.
-func (c checkResult) answerLink(a explore.Answer) (link string, ok bool) {
+func (c checkResult) answerLink(a explore.PropertyResult) (link string, ok bool) {
 	at := c.answerEndAddress(a)
 	link = runarg.StampedLink(at)
 	isRecordedRun := slices.Equal(at.Schedule, at.Scenario.Run) // its link lists no events

@@ -9,8 +9,8 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/explore"
 	"interleave/engine/explore/results"
+	"interleave/engine/report/assess"
 	"interleave/engine/report/checktable"
-	"interleave/engine/report/fix"
 	"interleave/engine/verdict"
 	"interleave/engine/verdict/patch"
 )
@@ -35,14 +35,14 @@ func earlierFailures(setup engine.Setup) (rows []earlierFailure) {
 		if verdict.OfProperty(f.Setup, f.Answer).IsOpen() { // it only waits, or reaches a bound
 			continue
 		}
-		rows = append(rows, earlierFailure{setupFlag(f.Setup), f.Answer.Name, fix.Settings(f.Setup, setup)})
+		rows = append(rows, earlierFailure{setupFlag(f.Setup), f.Answer.Name, assess.Settings(f.Setup, setup)})
 	}
 	// The table of the Check page also has setups that the report does not declare. If the model panics in such a
 	// setup, that must not change the exit status of this check. The user sees the panic when checking that setup.
-	_ = engine.Contain(func() {
+	_ = engine.CatchPanic(func() {
 		for _, f := range table.OtherFailures(setup, results.FindInTable) {
 			if other := f.Run.Setup; !slices.ContainsFunc(declared, func(d checktable.Violation) bool { return d.Setup == other }) {
-				rows = append(rows, earlierFailure{setupFlag(other), f.Property, fix.Settings(other, setup)})
+				rows = append(rows, earlierFailure{setupFlag(other), f.Property, assess.Settings(other, setup)})
 			}
 		}
 	})
@@ -54,7 +54,7 @@ func setupFlag(setup engine.Setup) string {
 	if name := setup.Name(); name != "" {
 		return "--setup " + name
 	}
-	return "--set " + strings.ReplaceAll(setup.Words(), " ", ",")
+	return "--set " + strings.ReplaceAll(setup.Label(), " ", ",")
 }
 
 // hasPatchedNode reports whether some component of a setup runs the patch.
@@ -75,8 +75,8 @@ func judgePatch(s *engine.Scenario, checked ...checkResult) (result patch.Result
 		}
 		return results.FindInTable(setup)
 	}
-	_ = engine.Contain(func() { result = patch.Of(s).Judge(found) }) // as in earlierFailures
-	return result, result.HasPatch() && (result.Tone() != fix.Neutral || result.Findings != nil)
+	_ = engine.CatchPanic(func() { result = patch.Of(s).Judge(found) }) // as in earlierFailures
+	return result, result.HasPatch() && (result.Tone() != assess.Neutral || result.Findings != nil)
 }
 
 // describePatch returns a paragraph on the result of judgePatch, or "".

@@ -80,7 +80,7 @@ func (c checkResult) simulateCommandLine() string {
 		if name := setup.Name(); name != "" {
 			source += " --setup " + name
 		} else {
-			source += " --set " + strings.ReplaceAll(setup.Words(), " ", ",")
+			source += " --set " + strings.ReplaceAll(setup.Label(), " ", ",")
 		}
 	}
 	return fmt.Sprintf("viz check %s --simulate %d", source, results.Runs)

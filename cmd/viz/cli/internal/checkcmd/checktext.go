@@ -13,9 +13,9 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/explore/ask"
 	"interleave/engine/explore/results"
-	"interleave/engine/recording"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/sentences"
+	"interleave/engine/traceinfo"
 	"interleave/engine/verdict"
 )
 
@@ -26,7 +26,7 @@ func (c checkResult) Text() string {
 	s := c.at.Scenario
 	r := c.result
 	name := s.ID
-	if setup := c.at.Setup.Words(); setup != "" {
+	if setup := c.at.Setup.Label(); setup != "" {
 		name += " · setup " + setup
 	}
 	if s.FromFile() {
@@ -41,11 +41,11 @@ func (c checkResult) Text() string {
 	case c.question != nil:
 		c.writeAskAnswer(&out)
 		return out.String()
-	case !recording.Of(s).Origin.CanBranch(): // a file with a single run: print the verdict that the file states
+	case !traceinfo.Of(s).Origin.CanBranch(): // a file with a single run: print the verdict that the file states
 		out.WriteEscaped(s.Title)
 		out.WriteEscaped("status: ", analysis.Replay(address.Of(s, c.at.Setup, s.Run)).Summary())
 		return out.String()
-	case recording.Of(s).Origin == recording.OriginGraph:
+	case traceinfo.Of(s).Origin == traceinfo.OriginGraph:
 		c.writeGraphSummary(&out)
 		return out.String()
 	}
@@ -90,13 +90,13 @@ func (c checkResult) writeMeanings(out *app.TextBuilder) {
 
 // groupByRun groups the answers that have an example run. Violated properties with the same counterexample
 // share a group, and every other answer is a group of its own.
-func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
+func groupByRun(answers []explore.PropertyResult) (groups [][]explore.PropertyResult) {
 	for _, a := range answers {
-		if !a.Found() {
+		if !a.HasSchedule() {
 			continue
 		}
-		i := slices.IndexFunc(groups, func(g []explore.Answer) bool {
-			return a.Verdict == engine.Broken && g[0].Verdict == engine.Broken &&
+		i := slices.IndexFunc(groups, func(g []explore.PropertyResult) bool {
+			return a.Verdict == engine.Violated && g[0].Verdict == engine.Violated &&
 				a.Finish == g[0].Finish && a.Loop == g[0].Loop && slices.Equal(a.Schedule, g[0].Schedule)
 		})
 		if i < 0 {
@@ -114,7 +114,7 @@ func (c checkResult) writeSearchScope(out *app.TextBuilder) {
 	if !c.passes() {
 		return
 	}
-	scope := fix.Scope(c.at.Setup)
+	scope := assess.Scope(c.at.Setup)
 	var rows [][]string
 	for _, f := range earlierFailures(c.at.Setup) {
 		rows = append(rows, []string{"  " + f.Flag, f.Property, f.Settings})
@@ -141,7 +141,7 @@ func (c checkResult) writeAbstractProof(out *app.TextBuilder) {
 	proof, _ := results.FindProof(c.at.Setup)
 	var proved []string
 	for _, a := range c.result.Answers {
-		if a.Verdict == engine.Broken {
+		if a.Verdict == engine.Violated {
 			return
 		}
 		if a.Verdict == engine.Unknown && a.Inapplicable == "" && proof.Proves(a.Name) {
@@ -154,7 +154,7 @@ func (c checkResult) writeAbstractProof(out *app.TextBuilder) {
 }
 
 // verdictPhrase returns the words that follow a property's name above its example, such as "is violated".
-func (c checkResult) verdictPhrase(a explore.Answer) string {
+func (c checkResult) verdictPhrase(a explore.PropertyResult) string {
 	p := c.judge(a)
 	switch {
 	case a.Verdict == engine.Reached:
@@ -175,7 +175,7 @@ func (c checkResult) verdictPhrase(a explore.Answer) string {
 
 // writeExampleRun writes the verdict of each answer in the group, and the steps and link of the run
 // that they share. It omits the steps if the run only shows that something is possible.
-func (c checkResult) writeExampleRun(out *app.TextBuilder, group []explore.Answer) {
+func (c checkResult) writeExampleRun(out *app.TextBuilder, group []explore.PropertyResult) {
 	out.WriteLine()
 	for _, a := range group {
 		out.WriteLine(a.Name, " ", c.verdictPhrase(a))
@@ -194,7 +194,7 @@ func (c checkResult) writeExampleRun(out *app.TextBuilder, group []explore.Answe
 // writeSteps writes the events of the answer's run and how the run ends, and marks the events of a loop.
 // decided holds the answers that share this run. Their reasons are written after the events, without
 // duplicates.
-func (c checkResult) writeSteps(out *app.TextBuilder, a explore.Answer, decided ...explore.Answer) {
+func (c checkResult) writeSteps(out *app.TextBuilder, a explore.PropertyResult, decided ...explore.PropertyResult) {
 	at := c.answerEndAddress(a)
 	trace := engine.Replay(at.Setup.Machine(), at.Schedule)
 	first := len(c.at.Schedule) + 1
@@ -222,7 +222,7 @@ func (c checkResult) writeSteps(out *app.TextBuilder, a explore.Answer, decided 
 		out.WriteLine(indent, "nothing more has to happen; only these events can: ", strings.Join(codes, ", "))
 	}
 	for i, property := range decided {
-		if property.Reason != "" && !slices.ContainsFunc(decided[:i], func(o explore.Answer) bool { return o.Reason == property.Reason }) {
+		if property.Reason != "" && !slices.ContainsFunc(decided[:i], func(o explore.PropertyResult) bool { return o.Reason == property.Reason }) {
 			out.WriteLine(indent, c.judge(property).Sign, " ", property.Reason)
 		}
 	}
@@ -247,7 +247,7 @@ func (c checkResult) conclusion() string {
 	case c.result.Simulation != nil:
 		return "no required property was violated in " + explore.RandomRuns(c.result.Simulation.Runs)
 	}
-	return "no required property is violated in any of " + explore.States(c.result.States)
+	return "no required property is violated in any of " + explore.FormatStates(c.result.States)
 }
 
 // writeGraphSummary writes the size of a state graph and the shortest paths to its terminal
@@ -256,21 +256,21 @@ func (c checkResult) writeGraphSummary(out *app.TextBuilder) {
 	r := c.result
 	size := r.Summary()
 	if r.Complete {
-		size = fmt.Sprintf("%s and %s events between them.", explore.States(r.States), explore.Number(r.Transitions))
+		size = fmt.Sprintf("%s and %s events between them.", explore.FormatStates(r.States), explore.FormatNumber(r.Transitions))
 		size += fmt.Sprintf(" The farthest state is %s away.", explore.Steps(r.Depth))
 		if r.Ends == 0 {
 			size += " Every state has a successor."
 		}
 	}
 	out.WriteLine(size)
-	out.WriteLine(sentences.Coverage(recording.CoverageOf(c.at.Setup)))
+	out.WriteLine(sentences.Coverage(traceinfo.CoverageOf(c.at.Setup)))
 	for _, a := range r.Answers {
 		if a.Verdict != engine.Reached {
 			continue
 		}
 		title := sentences.Escape(a.Title)
 		if a.States > 1 {
-			title += ": " + explore.States(a.States) + ". The nearest is"
+			title += ": " + explore.FormatStates(a.States) + ". The nearest is"
 		} else if a.Name == "dead-end" {
 			title += ": 1 state,"
 		}
@@ -292,7 +292,7 @@ func (c checkResult) writeAskAnswer(out *app.TextBuilder) {
 	at := c.answerEndAddress(a) // the question is worded with the labels of this state
 	out.WriteLine(sentences.Escape(c.question.Words(engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step))), "?\n")
 	out.WriteEscaped(c.askAnswerSentence())
-	if !a.Found() {
+	if !a.HasSchedule() {
 		return
 	}
 	if len(a.Schedule) > 0 {
@@ -306,11 +306,11 @@ func (c checkResult) writeAskAnswer(out *app.TextBuilder) {
 
 // askAnswerSentence returns the answer to the question of --ask.
 func (c checkResult) askAnswerSentence() string {
-	if recording.Of(c.at.Scenario).Origin.CanBranch() {
+	if traceinfo.Of(c.at.Scenario).Origin.CanBranch() {
 		return ask.SaysIn(c.at.Setup, c.result)
 	}
 	step := -1
-	if a := c.result.Answers[0]; a.Found() {
+	if a := c.result.Answers[0]; a.HasSchedule() {
 		step = len(a.Schedule)
 	}
 	return c.question.AnswerRun(engine.Replay(c.at.Setup.Machine(), c.at.Scenario.Run), step)

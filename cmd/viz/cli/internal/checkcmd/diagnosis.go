@@ -19,7 +19,7 @@ func describeMostVariedField(spread engine.Spread) string {
 	case spread.Wraps:
 		return fmt.Sprintf("The field %s takes nearly all 256 values of an int8. If it is a counter, it wraps around: give it a bound.", spread.Field)
 	}
-	return fmt.Sprintf("The field with the most values is %s, with at least %s.", spread.Field, explore.Number(spread.Values))
+	return fmt.Sprintf("The field with the most values is %s, with at least %s.", spread.Field, explore.FormatNumber(spread.Values))
 }
 
 // mostVariedFieldSuffix returns text such as " · most values: brokers[].requests, 40" for the progress
@@ -28,7 +28,7 @@ func mostVariedFieldSuffix(spread engine.Spread) string {
 	if spread.Field == "" {
 		return ""
 	}
-	return fmt.Sprintf(" · most values: %s, %s", spread.Field, explore.Number(spread.Values))
+	return fmt.Sprintf(" · most values: %s, %s", spread.Field, explore.FormatNumber(spread.Values))
 }
 
 // writeModelWarnings writes hints for the model's author: the state field with the most distinct

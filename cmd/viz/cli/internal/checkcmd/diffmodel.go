@@ -104,10 +104,10 @@ func collectModelFacts(p *app.Program, cmd *cobra.Command, s *engine.Scenario, a
 		case cmd.Context().Err() != nil:
 			return errors.New("interrupted: nothing is written")
 		}
-		add("count", n.Name, fmt.Sprintf("%s states, %s transitions, depth %d", explore.Number(r.States), explore.Number(r.Transitions), r.Depth))
+		add("count", n.Name, fmt.Sprintf("%s states, %s transitions, depth %d", explore.FormatNumber(r.States), explore.FormatNumber(r.Transitions), r.Depth))
 		for _, a := range r.Answers {
 			verdict := a.Verdict.Word()
-			if a.Found() {
+			if a.HasSchedule() {
 				verdict += fmt.Sprintf(" after %d events", len(a.Schedule))
 				add("link", n.Name+" "+a.Name, address.Of(s, setup, a.Schedule).String())
 			}

@@ -64,12 +64,12 @@ func (p *progressPrinter) print(progress explore.Progress) {
 }
 
 func formatProgress(progress explore.Progress) string {
-	rate := explore.Number(int(progress.Rate()))
+	rate := explore.FormatNumber(int(progress.Rate()))
 	if progress.Runs > 0 {
 		total := explore.RandomRuns(progress.Runs + progress.RunsLeft)
-		return fmt.Sprintf("%s of %s · %s · %s steps/s", explore.Number(progress.Runs), total, progress.Outlook(), rate)
+		return fmt.Sprintf("%s of %s · %s · %s steps/s", explore.FormatNumber(progress.Runs), total, progress.Outlook(), rate)
 	}
-	states := explore.States(progress.States)
+	states := explore.FormatStates(progress.States)
 	memory := fmt.Sprintf("%d MiB%s", progress.Bytes>>20, mostVariedFieldSuffix(progress.Widest))
 	return fmt.Sprintf("depth %d · %s · %s · %s · %s states/s", progress.Depth, states, memory, progress.Outlook(), rate)
 }

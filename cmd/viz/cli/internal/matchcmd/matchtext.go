@@ -29,7 +29,7 @@ func (m matchResult) Text() string {
 	var out app.TextBuilder
 	m.writeAnswer(&out)
 	m.writeNodes(&out)
-	out.WriteLine("\n", m.found.Answer(), " · ", m.found.Setup.Scenario().ID, " · setup ", m.found.Setup.Words())
+	out.WriteLine("\n", m.found.Answer(), " · ", m.found.Setup.Scenario().ID, " · setup ", m.found.Setup.Label())
 	if f := m.found.Fit; f != nil {
 		if len(f.Schedule) > 0 {
 			m.writeMatchingRun(&out, *f)

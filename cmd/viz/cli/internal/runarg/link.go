@@ -121,7 +121,7 @@ func parseNotesLink(p *app.Program, l address.Pasted) (at address.Address, share
 		}
 		at = stop.State
 		if c.HasStep && c.Step < at.Step {
-			at = at.At(c.Step)
+			at = at.AtStep(c.Step)
 		}
 		if stop.Problem != "" {
 			at.Warnings = append(at.Warnings, stop.Problem)
@@ -159,8 +159,8 @@ func parseChapterLink(p *app.Program, l address.Pasted) (at address.Address, err
 		return at, fmt.Errorf("the walkthrough of %s has no chapter %s: viz list %s prints them", id, quote.Input(c.Name), id)
 	}
 	first := whole.Chapters[i].First()
-	isStale := c.Digest != "" && c.Answer == "" && !c.HasStep && c.Digest != first.Trace().View(first.At.Step).Digest()
-	at = first.At
+	isStale := c.Digest != "" && c.Answer == "" && !c.HasStep && c.Digest != first.Trace().View(first.Address.Step).Digest()
+	at = first.Address
 	if !exact || isStale || whole.Chapters[i].Replaces(c) {
 		at.Warnings = []string{"The lesson has changed since this link was made."}
 	}
@@ -189,12 +189,12 @@ func StampedLink(at address.Address) string {
 	return at.Stamped(at.DigestOf(analysis.Replay(at).Trace.View(at.Step))).String()
 }
 
-// linkError rewords an [address.Fault], which is written for a page, as a command-line error. It
+// linkError rewords an [address.ParseError], which is written for a page, as a command-line error. It
 // returns other errors unchanged.
 func linkError(err error) error {
-	var fault *address.Fault
-	if !errors.As(err, &fault) {
+	var parseErr *address.ParseError
+	if !errors.As(err, &parseErr) {
 		return err
 	}
-	return errors.New("in the link, " + sentences.Uncapitalize(strings.TrimSuffix(fault.Sentence, ".")))
+	return errors.New("in the link, " + sentences.Uncapitalize(strings.TrimSuffix(parseErr.Sentence, ".")))
 }

@@ -102,7 +102,7 @@ func ParseQuietly(p *app.Program, cmd *cobra.Command, o Options, args []string) 
 	}
 	typedEvents, _ := setup.Scenario().Schedule(typed)
 	start.TypedEvents = len(typedEvents)
-	at, err = appendEvents(start.At.Under(setup), words)
+	at, err = appendEvents(start.At.WithSetup(setup), words)
 	return start, at, err
 }
 

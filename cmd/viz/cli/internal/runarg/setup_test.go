@@ -20,7 +20,7 @@ func TestPatchingKeepsSettings(t *testing.T) {
 				if err != nil {
 					t.Errorf("%s -p %s with %+v: %v", s.ID, preset.Name, o, err)
 				} else if got != want {
-					t.Errorf("%s -p %s with %+v has the setup %q, want %q", s.ID, preset.Name, o, got.Words(), want.Words())
+					t.Errorf("%s -p %s with %+v has the setup %q, want %q", s.ID, preset.Name, o, got.Label(), want.Label())
 				}
 			}
 		}

@@ -166,7 +166,7 @@ func (d *devServer) loadScenarios() ([]*engine.Scenario, error) {
 		}
 		changed := *s
 		if answer, err := os.ReadFile(filepath.Join(dir, "answer.txt")); err == nil {
-			changed.Answer = string(answer)
+			changed.AnswerText = string(answer)
 		}
 		changed.Stories = os.DirFS(filepath.Join(dir, "stories"))
 		changed.ClaimsText = string(claims)

@@ -88,7 +88,7 @@ func runLoadTest(p *app.Program, cmd *cobra.Command, plan crowd.Plan, manual fun
 	}
 	at := address.Of(p.Scenarios[0], setup, events)
 	for k := range 2 * len(events) {
-		plan.Steps = append(plan.Steps, at.At(min(k, 2*len(events)-k)).String())
+		plan.Steps = append(plan.Steps, at.AtStep(min(k, 2*len(events)-k)).String())
 	}
 	r, err := crowd.Run(cmd.Context(), plan)
 	switch {

@@ -25,7 +25,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 	"interleave/web"
 )
 
@@ -190,7 +190,7 @@ func runOpen(p *app.Program, cmd *cobra.Command, o serveOptions) error {
 	if status == portAcceptsUploads && o.traces == nil {
 		return show("http://" + o.addr + o.firstPath)
 	}
-	if status == portAcceptsUploads && !recording.Of(o.traces.Scenario).Fleeting {
+	if status == portAcceptsUploads && !traceinfo.Of(o.traces.Scenario).Fleeting {
 		switch link, err := uploadFiles(ctx, o.addr, o.traces.Files); {
 		case err == nil:
 			return show(link + o.traces.LinkSuffix)

@@ -22,7 +22,7 @@ import (
 
 	"interleave/cmd/viz/cli/internal/app"
 	"interleave/cmd/viz/cli/internal/runarg"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 	"interleave/store"
 	"interleave/web"
 )
@@ -167,7 +167,7 @@ func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger
 	})
 	first := web.New(config)
 	path := p.Base.Path() + cmp.Or(o.firstPath, "/")
-	if o.traces != nil && recording.Of(o.traces.Scenario).Fleeting {
+	if o.traces != nil && traceinfo.Of(o.traces.Scenario).Fleeting {
 		path = first.Hold(o.traces.Scenario)
 	} else if o.traces != nil {
 		if path, err = first.Open(o.traces.Files); err != nil {

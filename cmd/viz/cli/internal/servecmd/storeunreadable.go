@@ -51,7 +51,7 @@ func tryParseUpload(ctx context.Context, hash string, stored []store.File) (err 
 	for i, f := range stored {
 		files[i] = recorded.File(f)
 	}
-	if f := engine.Contain(func() { _, err = recorded.OpenStored(ctx, hash, files) }); f != nil {
+	if f := engine.CatchPanic(func() { _, err = recorded.OpenStored(ctx, hash, files) }); f != nil {
 		return f
 	}
 	return err

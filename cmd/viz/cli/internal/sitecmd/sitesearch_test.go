@@ -63,11 +63,11 @@ func TestSiteSearchesEveryRowOfCheck(t *testing.T) {
 			for _, setup := range checktable.New(inBrowser).Setups() {
 				result, ok := results.FindInTable(setup)
 				if !ok {
-					t.Errorf("the engine gets no result for %s", setup.Words())
+					t.Errorf("the engine gets no result for %s", setup.Label())
 					continue
 				}
 				if want := setup.Is("c2", "shipped"); result.Failed() != want {
-					t.Errorf("%s fails: %v, want %v", setup.Words(), result.Failed(), want)
+					t.Errorf("%s fails: %v, want %v", setup.Label(), result.Failed(), want)
 				}
 			}
 		})

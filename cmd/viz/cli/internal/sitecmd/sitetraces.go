@@ -19,7 +19,7 @@ import (
 	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 	"interleave/web"
 )
 
@@ -77,7 +77,7 @@ func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 		if err != nil {
 			return nil, err
 		}
-		if recording.Of(t.Scenario).Fleeting || needs.Reading > web.DefaultFileMemory {
+		if traceinfo.Of(t.Scenario).Fleeting || needs.Reading > web.DefaultFileMemory {
 			return nil, fmt.Errorf("%s is too large for a browser: a file may have %d MiB, and take %d MiB of memory", arg, recorded.MaxText>>20, web.DefaultFileMemory>>20)
 		}
 		var body bytes.Buffer

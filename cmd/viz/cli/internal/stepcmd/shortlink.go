@@ -37,7 +37,7 @@ func Link(p *app.Program) *cobra.Command {
 				return err
 			}
 			start.PrintWarnings(cmd)
-			l.Address = runarg.StampedLink(start.At.At(start.At.Step))
+			l.Address = runarg.StampedLink(start.At.AtStep(start.At.Step))
 			if start.Notes != nil {
 				l.Address = start.Notes.Link
 			}

@@ -13,7 +13,7 @@ func (r stepResult) story() string {
 	f := r.result.Extended
 	s := r.at.Scenario
 	told := commentary.New(r.first).WithTimeline(timeline.OfExtendedRun(f))
-	if !told.IsOwn && told.Step == f.Own && f.Marks.Failure < 0 {
+	if !told.IsOwn && told.Step == f.StepsBeforeTail && f.Landmarks.Failure < 0 {
 		// Go to the end of the run. A terminal has no Next button, and a patch shows its effect only in the
 		// events that follow the run's own steps.
 		told.Step = f.Trace.Len()

@@ -58,7 +58,7 @@ func (l livenessResult) verdictAndReason(v engine.PropertyStatus) (engine.Outcom
 		return engine.Holds, l.Sentence(a) + ", by an earlier search"
 	case a.Verdict == engine.Holds:
 		return engine.Holds, l.Sentence(a)
-	case a.Verdict == engine.Broken || earlier.Verdict == engine.Broken: // a stored counterexample has been replayed
+	case a.Verdict == engine.Violated || earlier.Verdict == engine.Violated: // a stored counterexample has been replayed
 		why = sentences.NotAlways + ": viz check shows one"
 	case earlier.Verdict == engine.Holds:
 		why = "an earlier search found no violation, but is too large and was not repeated: viz check"
@@ -66,5 +66,5 @@ func (l livenessResult) verdictAndReason(v engine.PropertyStatus) (engine.Outcom
 	if v.Reason != "" {
 		why = v.Reason + "; " + why
 	}
-	return v.Outcome, why
+	return v.Result, why
 }

@@ -7,13 +7,13 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/recording"
 	"interleave/engine/render/diagram"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/scene"
+	"interleave/engine/traceinfo"
 	"interleave/web/internal/controls"
-	"interleave/web/internal/places"
 	"interleave/web/internal/steprun"
+	"interleave/web/internal/urls"
 	"interleave/web/internal/views/stepview/question"
 )
 
@@ -37,7 +37,7 @@ type diagramSide struct {
 	outcome  runOutcome      // the zero value in a vote and for an opened file
 	event    string          // of the step, in the words of the story
 	status   string
-	tone     fix.Tone // of the status
+	tone     assess.Tone // of the status
 }
 
 // nameClass returns the CSS class that gives a long name, as of mixed versions, smaller type.
@@ -53,7 +53,7 @@ func (s diagramSide) nameClass() string {
 type runOutcome struct {
 	label    string // a few words, after the sign
 	sentence string
-	tone     fix.Tone
+	tone     assess.Tone
 }
 
 // singleDiagram returns the diagram of a run that is shown alone.
@@ -67,13 +67,13 @@ func diagramCopyAndOptions(r *steprun.Run) (diagram.Diagram, diagram.Options) {
 	o := diagram.Options{ID: strings.ReplaceAll(r.FormCommandPrefix(), ".", "-")}
 	o.Head = func(n scene.Node) templ.Component { return nodeControls(newVersionControls(r, n.Key), nil) }
 	o.Attrs = func(item scene.Item) templ.Attributes { return itemConditionAttributes(r, item) }
-	if r.Addr().Look.Key != "" {
+	if r.Addr().Display.Key != "" {
 		o.Focus = func(key string) bool {
 			cell, _ := r.CellAfter(key)
 			return r.IsCellFollowed(cell)
 		}
 	}
-	if !r.Offers(steprun.WithFuture) {
+	if !r.Offers(steprun.FeatureFuture) {
 		o.Hide = func(key string) bool {
 			cell, _ := r.CellAfter(key)
 			return r.IsSpoiler(cell)
@@ -101,7 +101,7 @@ func newLegend(runs []*steprun.Run, at steprun.Position, events []Event, drawn d
 	signs := drawn
 	for _, r := range runs {
 		band := r.Timeline().Band(at.LastDrawn())
-		if !r.Offers(steprun.WithFuture) {
+		if !r.Offers(steprun.FeatureFuture) {
 			band = band.Blind()
 		}
 		signs |= diagram.BandSigns(band)
@@ -112,7 +112,7 @@ func newLegend(runs []*steprun.Run, at steprun.Position, events []Event, drawn d
 			if e == nil {
 				continue
 			}
-			if style, ok := e.labelStyle(runs[0].Offers(steprun.WithVariables)); ok && !slices.Contains(used, style) {
+			if style, ok := e.labelStyle(runs[0].Offers(steprun.FeatureVariables)); ok && !slices.Contains(used, style) {
 				used = append(used, style)
 			}
 		}
@@ -155,7 +155,7 @@ func OfChallenge(r *steprun.Run, at steprun.Position, next []Event) Board {
 		o.Head = nil
 		addEventButtons(r, next, &drawn, &o)
 	}
-	if places.IsTask(r.Challenge()) {
+	if urls.IsTask(r.Challenge()) {
 		head := o.Head
 		o.Head = func(n scene.Node) templ.Component { return templ.Join(patchedTag(isPatched(r, n.Key)), head(n)) }
 	}
@@ -167,7 +167,7 @@ func OfFile(r *steprun.Run, next []Event, filter VariableFilter) Board {
 	drawn, o := diagramCopyAndOptions(r)
 	o.OmitsEdits = true
 	o.Since = func(n int) templ.Component { return lastChangeLink(r.Addr().Step, n) }
-	if recording.Of(r.Addr().Scenario).Origin == recording.OriginGraph {
+	if traceinfo.Of(r.Addr().Scenario).Origin == traceinfo.OriginGraph {
 		addEventButtons(r, next, &drawn, &o)
 	}
 	o.Tools = filter(r, &drawn)
@@ -176,7 +176,7 @@ func OfFile(r *steprun.Run, next []Event, filter VariableFilter) Board {
 
 // isPatched reports whether a component runs another version than in the task to cause the bug.
 func isPatched(r *steprun.Run, component string) bool {
-	bug, ok := places.BugChallenge(r.Addr().Scenario)
+	bug, ok := urls.BugChallenge(r.Addr().Scenario)
 	return ok && slices.ContainsFunc(r.Addr().Scenario.Switches, func(sw engine.Switch) bool {
 		return sw.Component == component && !bug.Setup.Is(sw.Key, r.Setup().Get(sw.Key))
 	})

@@ -408,7 +408,7 @@ func lastChangeLink(shown, n int) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.Control(page.Link{Go: fmt.Sprint("k.", n)}, lastChangeClass(n), templ.Attributes{"data-step": fmt.Sprint(n), "title": says, "aria-label": says}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(page.Link{Command: fmt.Sprint("k.", n)}, lastChangeClass(n), templ.Attributes{"data-step": fmt.Sprint(n), "title": says, "aria-label": says}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

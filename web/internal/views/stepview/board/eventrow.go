@@ -44,7 +44,7 @@ func NewEventRow(runs []*steprun.Run, next []Event) *EventRow {
 		// In their tails, the two runs each list an event that can happen in both.
 		for _, same := range groupBy(ofNode, func(e Event) string { return e.Event.Code }) {
 			b := rowButton{Event: same[max(0, slices.IndexFunc(same, Event.comesNextInRun))]}
-			b.command = controls.EventCommand(b.Choice)
+			b.command = controls.EventCommand(b.CandidateEvent)
 			if slices.ContainsFunc(node.buttons, func(other rowButton) bool { return other.command == b.command }) {
 				b.command = controls.CommandWithArguments(b.command, b.Event.Event)
 			}

@@ -18,7 +18,7 @@ import (
 
 // Event is an event that can happen next.
 type Event struct {
-	engine.Choice
+	engine.CandidateEvent
 	Number         int    // its place in the list, from 1; 0 for a fault that needs another setting
 	Hint           string // the first thing that it would change
 	Violations     string // "violates 2 properties"; empty when it violates none
@@ -138,7 +138,7 @@ type eventDescriber func(r *steprun.Run, e *Event, to address.Address)
 // newEvents sorts the given events in place by component, with the environment's events last, and
 // returns an Event for each, numbered from 1. It calls describe on each, to fill in what choosing
 // it would do.
-func newEvents(r *steprun.Run, enabled []engine.Choice, describe eventDescriber) []Event {
+func newEvents(r *steprun.Run, enabled []engine.CandidateEvent, describe eventDescriber) []Event {
 	r.SortEvents(enabled)
 	all := make([]Event, len(enabled))
 	for i, c := range enabled {
@@ -149,14 +149,14 @@ func newEvents(r *steprun.Run, enabled []engine.Choice, describe eventDescriber)
 
 // newEvent returns the Event for c, with number as its place in the list, and lets describe fill in
 // its effects. If the model fails in describe, it reports the failure and marks the event as failing.
-func newEvent(r *steprun.Run, number int, c engine.Choice, describe eventDescriber) Event {
+func newEvent(r *steprun.Run, number int, c engine.CandidateEvent, describe eventDescriber) Event {
 	to := r.Addr().Then(c.Event.Event)
-	e := Event{Choice: c, Number: number, Preview: "[]", Link: r.LinkAway(to, "e."+c.Event.Code)}
-	if !r.Offers(steprun.WithEffects) {
+	e := Event{CandidateEvent: c, Number: number, Preview: "[]", Link: r.LinkAway(to, "e."+c.Event.Code)}
+	if !r.Offers(steprun.FeatureEffects) {
 		return e
 	}
 	e.Ahead = r.Addr().Step < r.Trace().Len() && r.Addr().Schedule[r.Addr().Step] == c.Event.Event
-	if f := engine.Contain(func() { describe(r, &e, to) }); f != nil {
+	if f := engine.CatchPanic(func() { describe(r, &e, to) }); f != nil {
 		r.ReportPanic(f.In(r.Addr().Scenario.ID))
 		e.Hint = "this model fails here"
 		e.Preview = "[]"
@@ -182,13 +182,13 @@ func fillEventEffects(r *steprun.Run, e *Event, to address.Address) {
 	}
 	now := r.Trace().Steps[r.Addr().Step]
 	next := r.Analysis().Peek(r.Addr().Step, e.Event.Event)
-	e.vote.verdicts = next.Verdicts
+	e.vote.verdicts = next.Properties
 	then := r.Machine().View(next.State, now.Tallies)
 	changes := engine.Diff(r.After(), then)
 	pairs := make([][2]string, len(changes))
 	for i, c := range changes {
 		cell, _ := then.Cell(c.Key)
-		pairs[i] = [2]string{c.Key, cell.Said()}
+		pairs[i] = [2]string{c.Key, cell.DisplayText()}
 	}
 	text, err := json.Marshal(pairs)
 	if err != nil {
@@ -198,14 +198,14 @@ func fillEventEffects(r *steprun.Run, e *Event, to address.Address) {
 	e.Hint = mainChangeText(ownFirst, then)
 	e.Preview = string(text)
 	var titles []string
-	for _, v := range newViolations(r, next.Verdicts) {
+	for _, v := range newViolations(r, next.Properties) {
 		titles = append(titles, v.Title)
 	}
 	if len(titles) > 0 {
 		e.Violations = sentences.Violates(len(titles))
 		e.ViolatedTitles = strings.Join(titles, "; ")
 	}
-	if !r.Offers(steprun.WithSecondRun) { // a caption is true of one run only
+	if !r.Offers(steprun.FeatureSecondRun) { // a caption is true of one run only
 		e.vote.effect = captionOfNext(r, next)
 	}
 }
@@ -217,7 +217,7 @@ func mainChangeText(changes []engine.Change, then engine.View) string {
 	hint := ""
 	for _, c := range changes {
 		cell, _ := then.Cell(c.Key)
-		value := cell.Said()
+		value := cell.DisplayText()
 		if cell.Phrases {
 			value = addedMembers(c, cell)
 			if value == "" {
@@ -269,17 +269,17 @@ func groupBy[T any](all []T, key func(T) string) [][]T {
 // blockedEventLines returns lines that name the given events, which cannot happen now. It merges
 // those of one action, as in "om1 or om2 flushes". If that leaves more than three lines, it returns
 // one line for each action instead.
-func blockedEventLines(r *steprun.Run, all []engine.Choice) []string {
+func blockedEventLines(r *steprun.Run, all []engine.CandidateEvent) []string {
 	const most = 3 // lines
 	var lines []string
-	for _, same := range groupBy(all, func(c engine.Choice) string { return c.Event.Action }) {
+	for _, same := range groupBy(all, func(c engine.CandidateEvent) string { return c.Event.Action }) {
 		lines = append(lines, mergeEventLabels(r, same)...)
 	}
 	if len(lines) <= most {
 		return lines
 	}
 	lines = nil
-	for _, same := range groupBy(all, func(c engine.Choice) string { return c.Event.Action }) {
+	for _, same := range groupBy(all, func(c engine.CandidateEvent) string { return c.Event.Action }) {
 		line := same[0].Event.Label // it stands for the other events of its action
 		if len(same) > 1 {
 			line += fmt.Sprintf(" (and %d similar)", len(same)-1)
@@ -291,7 +291,7 @@ func blockedEventLines(r *steprun.Run, all []engine.Choice) []string {
 
 // mergeEventLabels joins the labels of events into one line, such as "om1 or om2 flushes", if they
 // differ only in the component. Otherwise it returns them all.
-func mergeEventLabels(r *steprun.Run, all []engine.Choice) []string {
+func mergeEventLabels(r *steprun.Run, all []engine.CandidateEvent) []string {
 	var labels, names, rests []string
 	for _, c := range all {
 		name := r.Addr().Scenario.TitleOf(c.Event.Component)
@@ -335,7 +335,7 @@ func PossibleEvents(runs []*steprun.Run) (next []Event) {
 	}
 	if whole := r.VotedRun(); whole != nil {
 		for i, e := range next {
-			next[i].Link = page.Link{Href: r.Places().Beside(whole.Then(e.Event.Event), "vote")}
+			next[i].Link = page.Link{Href: r.URLs().Beside(whole.Then(e.Event.Event), "vote")}
 			if e.Second != nil {
 				e.Second.Link = next[i].Link
 			}
@@ -369,7 +369,7 @@ func eventFailureLabel(r *steprun.Run, e engine.Event) analysis.Label {
 	switch o := r.Outlook(); {
 	case o == nil:
 		return 0
-	case r.Offers(steprun.WithVerdict):
+	case r.Offers(steprun.FeatureVerdict):
 		return r.Verdict().Label(e)
 	default:
 		return o.Labels[e]
@@ -386,10 +386,10 @@ func fillUndoWarning(r *steprun.Run, e *Event, _ address.Address) {
 }
 
 // offeredChoices returns the events from which the player of a challenge chooses at the step shown.
-func offeredChoices(r *steprun.Run, c engine.Posed) []engine.Choice {
+func offeredChoices(r *steprun.Run, c engine.ParsedChallenge) []engine.CandidateEvent {
 	if r.Addr().Step < len(c.Events) {
 		return nil
 	}
 	can, _ := r.Trace().Next(r.Addr().Step)
-	return slices.DeleteFunc(can, func(choice engine.Choice) bool { return !r.OffersEvent(choice.Event) })
+	return slices.DeleteFunc(can, func(candidate engine.CandidateEvent) bool { return !r.OffersEvent(candidate.Event) })
 }

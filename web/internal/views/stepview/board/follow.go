@@ -15,10 +15,10 @@ type FollowedName struct {
 
 // NewFollowedName returns the filter of r's address.
 func NewFollowedName(r *steprun.Run) FollowedName {
-	if r.Addr().Look.Key == "" {
+	if r.Addr().Display.Key == "" {
 		return FollowedName{}
 	}
-	return FollowedName{r.Addr().Look.Key, followedCountText(r), unfollowLink(r)}
+	return FollowedName{r.Addr().Display.Key, followedCountText(r), unfollowLink(r)}
 }
 
 // followedCountText counts the rows that mention the name by which the reader filters the page. It
@@ -41,7 +41,7 @@ func followedCountText(r *steprun.Run) string {
 
 // unfollowLink returns the link to the same page without the filter "Follow one name".
 func unfollowLink(r *steprun.Run) page.Link {
-	look := r.Addr().Look
-	look.Key = ""
-	return r.Link(r.Addr().Looking(look), "key.")
+	display := r.Addr().Display
+	display.Key = ""
+	return r.Link(r.Addr().Looking(display), "key.")
 }

@@ -58,7 +58,7 @@ func newEventNodes(r *steprun.Run, next []Event) (nodes []*nodeEvents) {
 	byNode := map[string][]engine.EventInfo{}
 	for _, e := range r.Machine().Events() {
 		if e.Absent == "" && r.OffersEvent(e) {
-			if r.Offers(steprun.WithVariables) {
+			if r.Offers(steprun.FeatureVariables) {
 				e = controls.WithLabelAsCommand(e)
 			}
 			node := nodeForEvent(r, e)
@@ -67,7 +67,7 @@ func newEventNodes(r *steprun.Run, next []Event) (nodes []*nodeEvents) {
 	}
 	for _, n := range append(slices.Clip(r.Diagram().Scene.Nodes), otherNode) {
 		isOwnFault := func(e engine.EventInfo) bool { return e.Sign == engine.Fault && e.Component == n.Key }
-		if len(byNode[n.Key]) > 0 || r.Offers(steprun.WithFaults) && slices.ContainsFunc(r.Machine().Events(), isOwnFault) {
+		if len(byNode[n.Key]) > 0 || r.Offers(steprun.FeatureFaults) && slices.ContainsFunc(r.Machine().Events(), isOwnFault) {
 			nodes = append(nodes, newNodeEvents(r, n, byNode[n.Key], next))
 		}
 	}
@@ -99,7 +99,7 @@ func newNodeEvents(r *steprun.Run, n scene.Node, all []engine.EventInfo, next []
 		key:            n.Key,
 		node:           n,
 		title:          r.Addr().Scenario.TitleOf(n.Key),
-		isFromFile:     r.Offers(steprun.WithVariables),
+		isFromFile:     r.Offers(steprun.FeatureVariables),
 		isMenuOnly:     r.HasOnlyMenus(),
 		hasLabels:      r.Challenge().Name == "",
 		hasOneElection: hasRunSlots(r) && r.VotedRun() == nil,
@@ -125,7 +125,7 @@ func (n *nodeEvents) planSlots(r *steprun.Run, all []engine.EventInfo) {
 	}
 	limit := slotLimit(r, n.node, groups)
 	n.hasButtons = len(all) > 0
-	if n.hasButtons && r.Kind().Offers(steprun.WithFaults) {
+	if n.hasButtons && r.Kind().Offers(steprun.FeatureFaults) {
 		work, remedies := groups.apartFromAddedFaults(r.Replays().Replay(s.Default(), nil).Machine.Events())
 		if len(work) == 0 {
 			n.hasButtons = false
@@ -154,7 +154,7 @@ func slotLimit(r *steprun.Run, n scene.Node, groups slotPlan) int {
 // hasRunSlots reports whether a node is limited to runSlots buttons, as on the page "Run". In a challenge or an
 // opened file, a node gets as many lines of buttons as its events need.
 func hasRunSlots(r *steprun.Run) bool {
-	return r.Challenge().Name == "" && !r.Offers(steprun.WithVariables)
+	return r.Challenge().Name == "" && !r.Offers(steprun.FeatureVariables)
 }
 
 func isReplica(r *steprun.Run, n scene.Node) bool {

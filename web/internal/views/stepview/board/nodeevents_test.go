@@ -83,8 +83,8 @@ func testSlotRules(t *testing.T, isChosen func(preset string) bool) {
 				}
 			}
 			for _, c := range s.Challenges {
-				if posed, _ := s.Challenge(c.Name); !posed.Mends() {
-					starts = append(starts, address.Playing(s, posed))
+				if parsed, _ := s.Challenge(c.Name); !parsed.Mends() {
+					starts = append(starts, address.Playing(s, parsed))
 				}
 			}
 			for seed, start := range starts {
@@ -96,13 +96,13 @@ func testSlotRules(t *testing.T, isChosen func(preset string) bool) {
 
 func withRandomEvents(a address.Address, seed uint64, withFaults bool) address.Address {
 	const length = 25
-	posed, _ := a.Plays()
+	parsed, _ := a.Plays()
 	random := rand.New(rand.NewPCG(seed, 0))
 	run := engine.Replay(a.Setup.Machine(), a.Schedule)
 	for range length {
 		can, _ := run.Next(run.Len())
-		can = slices.DeleteFunc(can, func(c engine.Choice) bool { return posed.IsTask() && posed.Button(c.Event.Code) < 0 })
-		can = slices.DeleteFunc(can, func(c engine.Choice) bool { return steprun.IsFault(c.Event) && !withFaults })
+		can = slices.DeleteFunc(can, func(c engine.CandidateEvent) bool { return parsed.IsTask() && parsed.Button(c.Event.Code) < 0 })
+		can = slices.DeleteFunc(can, func(c engine.CandidateEvent) bool { return steprun.IsFault(c.Event) && !withFaults })
 		if len(can) == 0 {
 			break
 		}
@@ -116,16 +116,16 @@ func withRandomEvents(a address.Address, seed uint64, withFaults bool) address.A
 // checkRun steps through a run. Unless the run is prepared, each page ends at its step, as if a reader had clicked.
 func (sr slotReader) checkRun(run address.Address, from int, isPrepared bool) {
 	slotOf := map[string]string{}
-	posed, _ := run.Plays()
+	parsed, _ := run.Plays()
 	random := rand.New(rand.NewPCG(1, 0))
 	search := func(e *Event) {
 		e.label = labelsByUrgency[random.IntN(len(labelsByUrgency))]
 		e.startsTail = random.IntN(2) == 0 && !steprun.IsElection(e.Event) // only the button Elect follows Next
 	}
 	for step := from; step <= len(run.Schedule); step++ {
-		a := run.At(step)
+		a := run.AtStep(step)
 		if !isPrepared {
-			a = a.Dropped()
+			a = a.Truncated()
 		}
 		r := sr.Known().Run(a)
 		nodes := nodesOf(r, noSearch)
@@ -136,7 +136,7 @@ func (sr slotReader) checkRun(run address.Address, from int, isPrepared bool) {
 			return
 		}
 		for _, n := range nodes {
-			fault := cmp.Or(findSlotFault(n, posed.IsTask()), findMovedEvent(slotOf, n))
+			fault := cmp.Or(findSlotFault(n, parsed.IsTask()), findMovedEvent(slotOf, n))
 			if fault != "" {
 				sr.T.Errorf("%s, %s: %s", a, n.key, fault)
 				return
@@ -189,7 +189,7 @@ func TestRacingEventsKeepApart(t *testing.T) {
 	sr := newSlotReader(t, walkthrough.Scenario)
 	holder := map[string]string{}
 	for step := 10; step <= walkthrough.Step; step++ {
-		for _, n := range sr.nodesAt(walkthrough.At(step), noSearch) {
+		for _, n := range sr.nodesAt(walkthrough.AtStep(step), noSearch) {
 			for id, part := range liveParts(n) {
 				code := part.info.Code
 				if code != "a2" && code != "cf2" {
@@ -274,8 +274,8 @@ func TestButtonsReachEachFailure(t *testing.T) {
 			event, _ := a.Scenario.Schedule(code)
 			a = a.Then(event[0])
 		}
-		end := analysis.Analyze(analysis.Replaying(), a)
-		if end.Extended.At(a.Step) != analysis.Failed || end.RunEnding().Conclusion.IsOtherProblem {
+		end := analysis.Analyze(analysis.ReplayOnly(), a)
+		if end.Extended.OutcomeAt(a.Step) != analysis.Failed || end.RunEnding().Conclusion.IsOtherProblem {
 			t.Errorf("%s lacks the ticket's failure", a)
 		}
 	}
@@ -291,7 +291,7 @@ func TestMostEventsHaveAButton(t *testing.T) {
 		for seed := range uint64(runs) {
 			run := withRandomEvents(start, seed, false)
 			for step := start.Step; step <= run.Step; step++ {
-				for _, n := range sr.nodesAt(run.At(step).Dropped(), noSearch) {
+				for _, n := range sr.nodesAt(run.AtStep(step).Truncated(), noSearch) {
 					events := slices.DeleteFunc(slices.Clone(n.enabled), Event.isFault)
 					possible += len(events)
 					hidden += len(slices.DeleteFunc(events, n.hasButton))

@@ -53,16 +53,16 @@ func newMenuSections(r *steprun.Run, n *nodeEvents) []menuSection {
 		}
 	}
 	_, cannot := r.Trace().Next(r.Addr().Step)
-	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node || !r.OffersEvent(c.Event) })
+	cannot = slices.DeleteFunc(cannot, func(c engine.CandidateEvent) bool { return nodeForEvent(r, c.Event) != node || !r.OffersEvent(c.Event) })
 	for _, f := range r.Injections() {
 		if f.Event.Component != node {
 			continue
 		}
-		cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return c.Event.Code == f.Event.Code })
+		cannot = slices.DeleteFunc(cannot, func(c engine.CandidateEvent) bool { return c.Event.Code == f.Event.Code })
 		if f.Reason == "" {
 			enabled = append(enabled, injectedEvent(r, r.Inject(f)))
 		} else {
-			cannot = append(cannot, f.Choice)
+			cannot = append(cannot, f.CandidateEvent)
 		}
 	}
 	ofFaults := newMenuSection(r, true, enabled, cannot)
@@ -82,7 +82,7 @@ func newMenuSections(r *steprun.Run, n *nodeEvents) []menuSection {
 
 func (s menuSection) isEmpty() bool { return s.kinds == nil && s.blocked == nil }
 
-func newMenuSection(r *steprun.Run, ofFaults bool, enabled []Event, cannot []engine.Choice) (s menuSection) {
+func newMenuSection(r *steprun.Run, ofFaults bool, enabled []Event, cannot []engine.CandidateEvent) (s menuSection) {
 	enabled = slices.DeleteFunc(slices.Clone(enabled), func(e Event) bool { return e.isFault() != ofFaults })
 	enabled = moveToEnd(enabled, func(e Event) bool { return e.Event.Action != "crash" }) // most readers look for it first
 	for _, same := range groupBy(enabled, func(e Event) string { return e.Event.Action }) {
@@ -92,18 +92,18 @@ func newMenuSection(r *steprun.Run, ofFaults bool, enabled []Event, cannot []eng
 		}
 		s.kinds = append(s.kinds, kind)
 	}
-	cannot = slices.DeleteFunc(slices.Clone(cannot), func(c engine.Choice) bool { return (c.Event.Sign == engine.Fault) != ofFaults })
+	cannot = slices.DeleteFunc(slices.Clone(cannot), func(c engine.CandidateEvent) bool { return (c.Event.Sign == engine.Fault) != ofFaults })
 	s.blocked = groupByReason(r, cannot)
 	return s
 }
 
 // groupByReason groups events by the reason why they cannot happen now. Events that can never happen in this setup
 // come last.
-func groupByReason(r *steprun.Run, cannot []engine.Choice) (all []blockedEvents) {
-	cannot = moveToEnd(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
-	groups := groupBy(cannot, func(c engine.Choice) string { return c.Reason })
+func groupByReason(r *steprun.Run, cannot []engine.CandidateEvent) (all []blockedEvents) {
+	cannot = moveToEnd(cannot, func(c engine.CandidateEvent) bool { return c.Event.Absent != "" })
+	groups := groupBy(cannot, func(c engine.CandidateEvent) string { return c.Reason })
 	for _, group := range groups[:min(len(groups), maxReasons)] {
-		all = append(all, blockedEvents{blockedEventLines(r, group), sentences.Spell(r.Addr().Scenario, group[0].Reason)})
+		all = append(all, blockedEvents{blockedEventLines(r, group), sentences.HumanizeSettings(r.Addr().Scenario, group[0].Reason)})
 	}
 	if len(groups) > maxReasons {
 		all = append(all, blockedEvents{reason: "Further events are not listed."})
@@ -114,7 +114,7 @@ func groupByReason(r *steprun.Run, cannot []engine.Choice) (all []blockedEvents)
 // injectedEvent returns the button of an event that needs another setting.
 func injectedEvent(r *steprun.Run, e steprun.LinkedEvent) Event {
 	return Event{
-		Choice:         e.Choice,
+		CandidateEvent: e.CandidateEvent,
 		Preview:        "[]",
 		Link:           e.Link,
 		Hint:           e.Setting,

@@ -7,10 +7,10 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
-	"interleave/engine/recording"
 	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
 	"interleave/engine/sentences"
+	"interleave/engine/traceinfo"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/steprun"
 )
@@ -22,13 +22,13 @@ type VariableFilter func(*steprun.Run, *diagram.Diagram) (tools func(scene.Place
 func OfPair(runs []*steprun.Run, at steprun.Position, next []Event, parting Parting, filter VariableFilter) Board {
 	a := runs[0]
 	pair := steprun.Pair{A: a, B: runs[1]}
-	s := Board{isFromFile: a.Offers(steprun.WithVariables), legend: diagram.TreeLegend(false)}
+	s := Board{isFromFile: a.Offers(steprun.FeatureVariables), legend: diagram.TreeLegend(false)}
 	for i := range runs {
 		s.sides = append(s.sides, newDiagramSide(pair, i, next, parting, filter))
 	}
 	rows, _ := a.Diagram().Table()
 	s.hasTables = len(rows) > 0
-	if a.Offers(steprun.WithResult) {
+	if a.Offers(steprun.FeatureResult) {
 		signs := s.sides[0].signs | s.sides[1].signs
 		s.legend = newLegend(runs, at, next, signs)
 		s.hasDifference = signs&diagram.SignApart != 0
@@ -58,10 +58,10 @@ func newDiagramSide(rp steprun.Pair, i int, next []Event, parting Parting, filte
 	apart := compare.Cells(rp.A.After(), rp.B.After())
 	o.Label = "the system, " + r.Caption()
 	o.Apart = func(key string) bool { return slices.Contains(apart, key) }
-	if recording.Of(r.Addr().Scenario).Origin.CanBranch() {
+	if traceinfo.Of(r.Addr().Scenario).Origin.CanBranch() {
 		addEventButtons(r, next, &drawn, &o)
 	}
-	if r.Offers(steprun.WithVariables) {
+	if r.Offers(steprun.FeatureVariables) {
 		filter(r, &drawn)
 	}
 	side := diagramSide{
@@ -70,10 +70,10 @@ func newDiagramSide(rp steprun.Pair, i int, next []Event, parting Parting, filte
 		rowWidth: drawn.RowWidth(o),
 		caption:  controls.Button{Label: sentences.Capitalize(r.Caption()), Link: r.OtherPairViewLink(singleRunLooks[i])},
 	}
-	if !r.Offers(steprun.WithFuture) { // a vote is open
+	if !r.Offers(steprun.FeatureFuture) { // a vote is open
 		return side
 	}
-	if r.Offers(steprun.WithResult) {
+	if r.Offers(steprun.FeatureResult) {
 		ending := r.Commentary().End()
 		side.outcome = runOutcome{label: r.OutcomeLabel(), sentence: ending.Sentence, tone: ending.Tone}
 	}
@@ -91,21 +91,21 @@ func nextEvents(rp steprun.Pair) []Event {
 	if !slices.Equal(rp.A.Addr().Schedule, rp.B.Addr().Schedule) { // each is in its own tail
 		return slices.Concat(eventsOfOneRun(rp.A, inA, 0), eventsOfOneRun(rp.B, inB, len(inA)))
 	}
-	among := func(all []engine.Choice) func(engine.Choice) bool {
-		return func(c engine.Choice) bool {
-			return slices.ContainsFunc(all, func(o engine.Choice) bool { return o.Event.Code == c.Event.Code })
+	among := func(all []engine.CandidateEvent) func(engine.CandidateEvent) bool {
+		return func(c engine.CandidateEvent) bool {
+			return slices.ContainsFunc(all, func(o engine.CandidateEvent) bool { return o.Event.Code == c.Event.Code })
 		}
 	}
 	next := newEvents(rp.A, slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), fillEventEffects)
 	for i, e := range next {
-		at := slices.IndexFunc(inB, among([]engine.Choice{e.Choice}))
+		at := slices.IndexFunc(inB, among([]engine.CandidateEvent{e.CandidateEvent}))
 		if at < 0 {
 			next[i].Only = rp.A
 			continue
 		}
 		second := newEvent(rp.B, e.Number, inB[at], fillEventEffects)
 		second.Link = e.Link
-		if among(inA)(e.Choice) {
+		if among(inA)(e.CandidateEvent) {
 			next[i].Second = &second
 		} else {
 			second.Only = rp.B
@@ -117,7 +117,7 @@ func nextEvents(rp steprun.Pair) []Event {
 
 // eventsOfOneRun returns an Event for each given choice, numbered from offset+1, and marked as
 // possible only in r, one of two compared runs.
-func eventsOfOneRun(r *steprun.Run, enabled []engine.Choice, offset int) []Event {
+func eventsOfOneRun(r *steprun.Run, enabled []engine.CandidateEvent, offset int) []Event {
 	all := newEvents(r, enabled, fillEventEffects)
 	for i := range all {
 		all[i].Only = r
@@ -126,5 +126,5 @@ func eventsOfOneRun(r *steprun.Run, enabled []engine.Choice, offset int) []Event
 	return all
 }
 
-// singleRunLooks are the values of address.Look.Run that show only the first or the second run.
+// singleRunLooks are the values of address.Display.Run that show only the first or the second run.
 var singleRunLooks = [2]string{"a", "b"}

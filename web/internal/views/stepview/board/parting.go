@@ -18,7 +18,7 @@ type Parting struct {
 // FindParting returns where two runs first differ.
 func FindParting(rp steprun.Pair) Parting {
 	p := Parting{node: firstDifferingNode(rp)}
-	if d, ok := rp.Parting(); ok && rp.A.Offers(steprun.WithResult) {
+	if d, ok := rp.Parting(); ok && rp.A.Offers(steprun.FeatureResult) {
 		rp.A.TryModelCall(func() { p.places = fittingDifferences(rp, d.Step) })
 	}
 	return p

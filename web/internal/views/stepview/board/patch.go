@@ -42,7 +42,7 @@ func newPatchSwitch(r *steprun.Run, component string) (patchSwitch, bool) {
 
 // earlierFollowUp returns the follow-up to which a component returns when it is switched on.
 func earlierFollowUp(r *steprun.Run, component string) (setup engine.Setup, ok bool) {
-	if !r.Offers(steprun.WithResult) || r.Addr().FollowUp.IsDeclined {
+	if !r.Offers(steprun.FeatureResult) || r.Addr().FollowUp.IsDeclined {
 		return setup, false
 	}
 	setup, ok = r.Result().LeftFollowUp()

@@ -71,7 +71,7 @@ func (n *nodeEvents) explainBound(r *steprun.Run, e engine.EventInfo, reason str
 // The pale button of an event that is only for the menu says so itself.
 func (n *nodeEvents) countBoundedInMenu() (count int) {
 	for _, f := range n.bounded {
-		e := Event{Choice: f.Choice}
+		e := Event{CandidateEvent: f.CandidateEvent}
 		deservesButton := f.Reason == "" && !f.Bound.MenuOnly && !e.isFault()
 		if deservesButton && !n.hasButton(e) {
 			count++

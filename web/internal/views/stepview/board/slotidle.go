@@ -47,7 +47,7 @@ func (n *nodeEvents) whyImpossible(r *steprun.Run, e engine.EventInfo) string {
 	if reason == "" {
 		return ""
 	}
-	return sentences.Spell(r.Addr().Scenario, e.Label+"\nNot now: "+n.explainBound(r, e, reason))
+	return sentences.HumanizeSettings(r.Addr().Scenario, e.Label+"\nNot now: "+n.explainBound(r, e, reason))
 }
 
 // mainEvent returns the event after which the idle button is named, or else the first.

@@ -18,7 +18,7 @@ type slotLine struct {
 // chooseGrids decides which nodes have their buttons in a grid: those whose slots need more than one line in the box
 // of a replica. The other replicas then get one too, so that all look alike.
 func chooseGrids(r *steprun.Run, nodes []*nodeEvents) {
-	if r.Offers(steprun.WithVariables) {
+	if r.Offers(steprun.FeatureVariables) {
 		return // the commands of an opened file have any length, so they flow like text
 	}
 	needsGrid := func(n *nodeEvents) bool {

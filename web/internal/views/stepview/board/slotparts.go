@@ -148,7 +148,7 @@ func (n *nodeEvents) hasButton(e Event) bool {
 
 func (n *nodeEvents) command(e Event) string {
 	if !n.isFromFile {
-		return controls.EventCommand(e.Choice)
+		return controls.EventCommand(e.CandidateEvent)
 	}
 	if e.Words.Brief != "" && e.Words.Brief != e.Event.Action { // A variable names the step.
 		e.Event.Label = e.Words.Sentence

@@ -212,7 +212,7 @@ func widerText(a, b string) string {
 
 // groupByButton is [groupByKind] for a task, which assigns each of its events to a button. The buttons are sorted
 // by their kinds, as on the page "Run". Buttons of one kind share a slot if that kind can be split.
-func groupByButton(task engine.Posed, kinds []engine.EventKind, events []engine.EventInfo) (groups slotPlan) {
+func groupByButton(task engine.ParsedChallenge, kinds []engine.EventKind, events []engine.EventInfo) (groups slotPlan) {
 	slices.SortStableFunc(events, func(a, b engine.EventInfo) int { return task.Button(a.Code) - task.Button(b.Code) })
 	buttons := groupBy(events, func(e engine.EventInfo) string { return strconv.Itoa(task.Button(e.Code)) })
 	kindNumber := func(own []engine.EventInfo) int {

@@ -6,8 +6,8 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/answer"
 	"interleave/engine/compare"
+	"interleave/engine/patchspec"
 	"interleave/engine/render/commentary"
 	"interleave/engine/render/diagram"
 	"interleave/engine/sentences"
@@ -36,13 +36,13 @@ type choiceGroup struct {
 // A challenge gets no such switch, which would give away the answer.
 func newVersionControls(r *steprun.Run, component string) versionControls {
 	c := versionControls{id: r.FormCommandPrefix() + component, name: r.Addr().Scenario.TitleOf(component)}
-	if s, ok := newPatchSwitch(r, component); ok && r.Offers(steprun.WithPatch) {
+	if s, ok := newPatchSwitch(r, component); ok && r.Offers(steprun.FeaturePatch) {
 		c.patch = &s
 	}
 	if switches := nodeMenuSwitches(r, component); len(switches) > 0 {
 		c.label = versionLabel(r, component, c.patch != nil && c.patch.isOn)
 		c.mayUpgrade = setupwords.MayUpgrade(r.Setup(), component)
-		if r.Offers(steprun.WithResult|steprun.WithFuture) && !r.Offers(steprun.WithSecondRun) { // the tab "Code" has the versions
+		if r.Offers(steprun.FeatureResult|steprun.FeatureFuture) && !r.Offers(steprun.FeatureSecondRun) { // the tab "Code" has the versions
 			return c
 		}
 		c.menu = &controls.Menu{ID: "switch-" + c.id, Label: "versions of " + c.name, Content: func() templ.Component {
@@ -120,7 +120,7 @@ func versionLabel(r *steprun.Run, component string, isSwitchedOn bool) string {
 // followUpTag returns the short label of a node's follow-up, or "" if the node must name its versions in full. Only a page
 // with boxes has the full name elsewhere.
 func followUpTag(r *steprun.Run, component string) string {
-	if !r.Offers(steprun.WithVerdict) || !compare.HasFollowUp(r.Setup(), component) || setupwords.MayUpgrade(r.Setup(), component) {
+	if !r.Offers(steprun.FeatureVerdict) || !compare.HasFollowUp(r.Setup(), component) || setupwords.MayUpgrade(r.Setup(), component) {
 		return ""
 	}
 	return commentary.FollowUpTag(r.Setup())
@@ -131,11 +131,11 @@ func followUpTag(r *steprun.Run, component string) string {
 func choiceTag(setup engine.Setup, sw engine.Switch) string {
 	choice := setup.Chosen(sw).Title
 	line := "tag " + sw.Title + ": " + choice
-	text := setup.Scenario().Answer
+	text := setup.Scenario().AnswerText
 	if !strings.Contains(text, line) { // which saves the parsing for nearly every tag
 		return choice
 	}
-	for _, s := range answer.Parse(text) {
+	for _, s := range patchspec.Parse(text) {
 		if s.Has(line) {
 			return s.Says
 		}
@@ -156,9 +156,9 @@ func switchMenuItems(r *steprun.Run, sw engine.Switch) []controls.MenuItem {
 			Label:   o.Title,
 			Note:    o.Note,
 			Current: setup == r.Setup(),
-			Link:    page.Link{Go: r.SwitchCommand(sw.Key, o.Key)},
+			Link:    page.Link{Command: r.SwitchCommand(sw.Key, o.Key)},
 		}
-		if sw.Version && r.Offers(steprun.WithPatch) {
+		if sw.Version && r.Offers(steprun.FeaturePatch) {
 			item.OnAll = applyToAllLink(r, versions, o.Key, setup)
 			item.Rejected = o.Rejected
 		}
@@ -173,7 +173,7 @@ func switchMenuItems(r *steprun.Run, sw engine.Switch) []controls.MenuItem {
 func applyToAllLink(r *steprun.Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
 	for _, v := range versions {
 		if all, err := r.Setup().With(v.Set...); v.Key == version && err == nil && all != alone {
-			return page.Link{Go: steprun.CarryPrefix + r.FormCommandPrefix() + "all." + version}
+			return page.Link{Command: steprun.CarryPrefix + r.FormCommandPrefix() + "all." + version}
 		}
 	}
 	return page.Link{}

@@ -32,7 +32,7 @@ func VotedProperty(next []Event) string {
 func prepareOpenVote(r *steprun.Run, next []Event) {
 	r.TryModelCall(func() {
 		for i, e := range next {
-			next[i].vote.verdicts = r.Analysis().Peek(r.Addr().Step, e.Event.Event).Verdicts
+			next[i].vote.verdicts = r.Analysis().Peek(r.Addr().Step, e.Event.Event).Properties
 		}
 	})
 	asked, hasAnswer := chooseProperty(r, next)
@@ -53,7 +53,7 @@ func prepareReveal(r *steprun.Run, next []Event) {
 		e := &next[i]
 		if hasAnswer {
 			e.vote.property = propertyTitle(r, e.vote.verdicts[asked])
-			e.vote.isAnswer = e.vote.verdicts[asked].Defect()
+			e.vote.isAnswer = e.vote.verdicts[asked].IsRequiredViolation()
 		}
 		if consequence := describeConsequence(r, *e); consequence != "" && !e.vote.isAnswer {
 			e.vote.effect = cmp.Or(e.vote.effect, e.Words.Sentence) + consequence
@@ -64,9 +64,9 @@ func prepareReveal(r *steprun.Run, next []Event) {
 // chooseProperty returns the index of the first property that some of the events violate at once, and others do not.
 // That needs no search, so an open vote and its result always agree.
 func chooseProperty(r *steprun.Run, next []Event) (index int, ok bool) {
-	for i, now := range r.Trace().Steps[r.Addr().Step].Verdicts {
+	for i, now := range r.Trace().Steps[r.Addr().Step].Properties {
 		// A liveness property is judged only at the end of a run, and the page of an open vote ends at this step.
-		isViolatedAlready := now.Outcome == engine.Broken && now.Kind != engine.KindEventually
+		isViolatedAlready := now.Result == engine.Violated && now.Kind != engine.KindEventually
 		if !isViolatedAlready && tellsApart(i, next) {
 			return i, true
 		}
@@ -83,10 +83,10 @@ func tellsApart(property int, next []Event) bool {
 			return false
 		}
 		v := e.vote.verdicts[property]
-		if v.Kind == engine.KindAlways && v.Outcome == engine.Unknown {
+		if v.Kind == engine.KindAlways && v.Result == engine.Unknown {
 			return false
 		}
-		if v.Defect() {
+		if v.IsRequiredViolation() {
 			violations++
 		}
 	}
@@ -107,9 +107,9 @@ func describeConsequence(r *steprun.Run, e Event) string {
 
 // newViolations returns the violations among the verdicts of a next step that the step shown does not have.
 func newViolations(r *steprun.Run, next []engine.PropertyStatus) (violated []engine.PropertyStatus) {
-	now := r.Trace().Steps[r.Addr().Step].Verdicts
+	now := r.Trace().Steps[r.Addr().Step].Properties
 	for i, v := range next {
-		if v.Defect() && now[i].Outcome != engine.Broken {
+		if v.IsRequiredViolation() && now[i].Result != engine.Violated {
 			violated = append(violated, v)
 		}
 	}
@@ -124,5 +124,5 @@ func propertyTitle(r *steprun.Run, v engine.PropertyStatus) string {
 func captionOfNext(r *steprun.Run, next engine.Step) string {
 	now := r.Trace().Steps[r.Addr().Step]
 	transition := engine.Trace{Machine: r.Machine(), Steps: []engine.Step{now, next}}
-	return sentences.Spell(r.Addr().Scenario, transition.KeyEvent(1).Caption)
+	return sentences.HumanizeSettings(r.Addr().Scenario, transition.KeyEvent(1).Caption)
 }

@@ -16,7 +16,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 	"interleave/web/internal/views/stepview/headline"
 )
 
@@ -906,16 +906,16 @@ func solvedButtons(c *Challenge) templ.Component {
 }
 
 // challengeStartURL returns the URL at which a challenge begins, for a player who has left a chapter or none.
-func challengeStartURL(p *places.Places, s *engine.Scenario, c engine.Challenge, left address.Chapter) string {
-	posed, _ := s.Challenge(c.Name)
-	return p.Href(address.Playing(s, posed).From(left))
+func challengeStartURL(p *urls.URLs, s *engine.Scenario, c engine.Challenge, left address.Chapter) string {
+	parsed, _ := s.Challenge(c.Name)
+	return p.Href(address.Playing(s, parsed).From(left))
 }
 
 // ListView renders the list of a scenario's challenges. left is the chapter from which the reader came, if any.
 // results is the URL of the script that shows the results stored in the browser.
 //
 //go:noinline
-func ListView(f page.Frame, at *places.Places, s *engine.Scenario, left address.Chapter, results string) templ.Component {
+func ListView(f page.Frame, at *urls.URLs, s *engine.Scenario, left address.Chapter, results string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -988,7 +988,7 @@ func ListView(f page.Frame, at *places.Places, s *engine.Scenario, left address.
 					return templ_7745c5c3_Err
 				}
 				if left.Lecture != "" {
-					lecture := places.LectureLink(at, left)
+					lecture := urls.LectureLink(at, left)
 					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 78, "<a id=\"to-lecture\" href=\"")
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err

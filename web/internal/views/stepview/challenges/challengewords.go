@@ -6,7 +6,7 @@ import (
 
 	"interleave/engine/render/commentary"
 	"interleave/engine/sentences"
-	"interleave/web/internal/places"
+	"interleave/web/internal/urls"
 )
 
 const noSolutionMessage = "All interleavings were checked, and none reaches the goal."
@@ -25,11 +25,11 @@ func (c *Challenge) progressMessage() string {
 		return fmt.Sprintf("%s changed%s: %s.", sentences.Count(c.Used, "component is", "components are"), hints, c.briefWhy())
 	case c.urls.start != "":
 		return "This step comes before the task."
-	case places.IsTask(c.Posed) && c.events == 0:
+	case urls.IsTask(c.ParsedChallenge) && c.events == 0:
 		return "Click the events on the nodes. Back undoes a step."
 	case c.urls.wayBack != "":
 		return "The goal is out of reach: no interleaving leads to it from here."
-	case places.IsUnscored(c.Posed):
+	case urls.IsUnscored(c.ParsedChallenge):
 		return ""
 	case c.taken.None && !c.Solved:
 		return fmt.Sprintf("A counterexample exists. %s so far%s.", events, hints)
@@ -68,7 +68,7 @@ func (c *Challenge) solvedMessage() string {
 	text := ""
 	beforeHints := " and "
 	switch {
-	case places.IsUnscored(c.Posed):
+	case urls.IsUnscored(c.ParsedChallenge):
 		text = "This run reproduces " + c.issue
 	case c.Mends():
 		text = fmt.Sprintf("Solved with %s changed", sentences.Count(c.Used, "component", "components"))
@@ -91,9 +91,9 @@ func (c *Challenge) bestScoreMessage() string {
 		extra = fmt.Sprintf(" With a penalty of %d, the score is %d.", c.Cost, c.Total())
 	}
 	switch {
-	case places.IsUnscored(c.Posed):
+	case urls.IsUnscored(c.ParsedChallenge):
 		return ""
-	case places.IsPatchTask(c.Posed):
+	case urls.IsPatchTask(c.ParsedChallenge):
 		return "All interleavings were checked. " + c.Hints[len(c.Hints)-1]
 	case c.isBugTask() && c.Used == c.Best:
 		return "No run is shorter." + extra

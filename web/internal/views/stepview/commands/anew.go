@@ -15,10 +15,10 @@ import (
 // findAnew returns a run that shows the bug in a new setup, if the page of the earlier run says that no run does.
 // It looks for one as a [refitter] would from the nearest main run. ok is false if it finds none.
 func (ap Applier) findAnew(shown *analysis.Result, setup engine.Setup) (to address.Address, ok bool) {
-	if shown.At.Step > 0 {
+	if shown.Address.Step > 0 {
 		return to, false
 	}
-	if _, _, foundNone := steprun.FindsNoBug(analysis.Analyze(ap.Source, shown.At)); !foundNone {
+	if _, _, foundNone := steprun.FindsNoBug(analysis.Analyze(ap.Backend, shown.Address)); !foundNone {
 		return to, false
 	}
 	f, ok := ap.newRefitter(shown, ap.nearestMainRun(setup), setup)
@@ -42,7 +42,7 @@ func (ap Applier) findAnew(shown *analysis.Result, setup engine.Setup) (to addre
 
 // nearestMainRun returns the main run that shows the bug and differs from a setup in the fewest settings, or nil.
 func (ap Applier) nearestMainRun(setup engine.Setup) (nearest *analysis.Result) {
-	distance := func(run *analysis.Result) int { return len(setupwords.Settings(setup, run.At.Setup)) }
+	distance := func(run *analysis.Result) int { return len(setupwords.Settings(setup, run.Address.Setup)) }
 	for _, at := range steprun.PresetRuns(setup.Scenario()) {
 		if preset, _ := steprun.PresetNamed(at.Scenario, at.Preset); !steprun.IsMainRun(preset) {
 			continue

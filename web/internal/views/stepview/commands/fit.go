@@ -6,7 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/steprun"
 )
@@ -39,7 +39,7 @@ func (ap Applier) withoutImpossibleEvents(a address.Address) (fitted address.Add
 		return a, false
 	}
 	step, _ := slices.BinarySearch(steps, a.Step+1)
-	return address.Of(a.Scenario, a.Setup, events).At(step), true
+	return address.Of(a.Scenario, a.Setup, events).AtStep(step), true
 }
 
 // findUncutRun returns the run that the reader may have had before Apply left out some events. That is a branch, or a
@@ -51,8 +51,8 @@ func (ap Applier) findUncutRun(from, to address.Address) (address.Address, bool)
 		candidates = append(candidates, address.Of(to.Scenario, to.Setup, to.Path(b)))
 	}
 	for _, preset := range steprun.PresetRuns(to.Scenario) {
-		if len(to.Schedule) > 0 && fix.Settings(preset.Setup, to.Setup) == "" {
-			candidates = append(candidates, preset.Under(to.Setup))
+		if len(to.Schedule) > 0 && assess.Settings(preset.Setup, to.Setup) == "" {
+			candidates = append(candidates, preset.WithSetup(to.Setup))
 		}
 	}
 	for _, whole := range candidates {
@@ -68,17 +68,17 @@ func (ap Applier) findUncutRun(from, to address.Address) (address.Address, bool)
 		if from.Step == len(from.Schedule) {
 			return whole, true
 		}
-		return whole.At(slices.Insert(steps, 0, 0)[from.Step]), true
+		return whole.AtStep(slices.Insert(steps, 0, 0)[from.Step]), true
 	}
 	return to, false
 }
 
 // replaceEvents returns kept with the events and the step of run. The result notes where they differ from those of from.
 func replaceEvents(from, kept, run address.Address) address.Address {
-	to := kept.Onto(run.Schedule, run.Step)
+	to := kept.BranchTo(run.Schedule, run.Step)
 	to.Preset = run.Preset
-	to.Look.Ending = false
-	to = to.At(run.Step) // this drops what no longer applies, such as a preset with other events
+	to.Display.Ending = false
+	to = to.AtStep(run.Step) // this drops what no longer applies, such as a preset with other events
 	to.Refitted = replays.CommonLength(from.Schedule, run.Schedule) + 1
 	return to
 }

@@ -27,10 +27,10 @@ func continuationOf(r *steprun.Run) (c continuation.Continuation) {
 	}
 	r.TryModelCall(func() {
 		about := replays.Subject{Setup: r.Setup(), Extended: f}
-		for _, followUp := range continuation.FollowUps(r.Replays().Known(), f) {
+		for _, followUp := range continuation.FollowUps(r.Replays().CachedOnly(), f) {
 			about.Topic += followUp.Title + "\n" // a search that ends later may add one
 		}
-		c = replays.Summary(r.Replays(), about, r.Addr().Schedule, func() continuation.Continuation { return find(r.Replays().Known(), f) })
+		c = replays.Summary(r.Replays(), about, r.Addr().Schedule, func() continuation.Continuation { return find(r.Replays().CachedOnly(), f) })
 	})
 	return c
 }
@@ -85,7 +85,7 @@ func describeExtraNeed(r *steprun.Run, told commentary.Headline) string {
 	var bound engine.Budget
 	r.TryModelCall(func() {
 		about := replays.Subject{Setup: r.Setup(), Extended: f}
-		bound = replays.Summary(r.Replays(), about, r.Addr().Schedule, func() engine.Budget { return continuation.NeededBound(r.Replays().Known(), f) })
+		bound = replays.Summary(r.Replays(), about, r.Addr().Schedule, func() engine.Budget { return continuation.NeededBound(r.Replays().CachedOnly(), f) })
 	})
 	switch {
 	case bound.Again.Extra == "" || !f.HasConverged(r.Addr().Step):

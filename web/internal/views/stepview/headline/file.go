@@ -1,11 +1,11 @@
 package headline
 
 import (
-	"interleave/engine/recording"
 	"interleave/engine/sentences"
+	"interleave/engine/traceinfo"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
 	"interleave/web/internal/steprun"
+	"interleave/web/internal/urls"
 )
 
 // fileHeadline returns the headline of a trace, a log or a state graph.
@@ -13,12 +13,12 @@ func fileHeadline(r *steprun.Run, at steprun.Position, facts Facts) Headline {
 	told := r.BareCommentary().Banner(r.Diagram())
 	h := composeHeadline(r, at, told.Text, bannerVerdict(told))
 	h.skipReason = told.Skipped
-	if recording.Of(r.Addr().Scenario).Origin != recording.OriginGraph {
+	if traceinfo.Of(r.Addr().Scenario).Origin != traceinfo.OriginGraph {
 		switch first := r.FirstViolationStep(); {
-		case r.Offers(steprun.WithWayToPair):
+		case r.Offers(steprun.FeatureWayToPair):
 			h.addButton("main-button", "Compare versions", r.OtherPairViewLink(""))
-		case first > r.Addr().Step && !recording.Of(r.Addr().Scenario).MayLackViolation():
-			h.addButton("main-button", "Watch it fail", page.Link{Href: r.Places().Href(r.Addr().At(first)) + places.WatchFragment})
+		case first > r.Addr().Step && !traceinfo.Of(r.Addr().Scenario).MayLackViolation():
+			h.addButton("main-button", "Watch it fail", page.Link{Href: r.URLs().Href(r.Addr().AtStep(first)) + urls.WatchFragment})
 		}
 		return h
 	}

@@ -4,13 +4,13 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine/render/commentary"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/web/internal/controls"
 )
 
 // Line is the line under the headline.
 type Line struct {
-	Tone     fix.Tone
+	Tone     assess.Tone
 	Mark     string          // a symbol, such as ✓, that repeats the tone
 	Key      string          // the verdict itself
 	More     string          // what the rest of the run does
@@ -21,7 +21,7 @@ type Line struct {
 }
 
 // NewVerdict returns a verdict that has the symbol of its tone, and names no step.
-func NewVerdict(tone fix.Tone, key string) Line {
+func NewVerdict(tone assess.Tone, key string) Line {
 	return Line{Tone: tone, Mark: tone.Mark(), Key: key, Step: -1}
 }
 

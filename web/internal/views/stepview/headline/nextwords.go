@@ -20,7 +20,7 @@ func describeNext(r *steprun.Run, at steprun.Position) string {
 	case wayOn != nil && steprun.IsElection(wayOn.Event):
 		return "Next holds an election."
 	case wayOn != nil:
-		return "Next ends a fault: " + sentences.Spell(r.Addr().Scenario, wayOn.Event.Label) + "."
+		return "Next ends a fault: " + sentences.HumanizeSettings(r.Addr().Scenario, wayOn.Event.Label) + "."
 	case r.OffersWayOn() && at.Step >= at.Last:
 		return describeFinalHalt(r)
 	}
@@ -32,7 +32,7 @@ func describeFinalHalt(r *steprun.Run) (line string) {
 	if !steprun.NewHaltTest(r.Setup()).Holds(r.State()) || !slices.ContainsFunc(r.Machine().Events(), steprun.IsElection) {
 		return ""
 	}
-	_ = engine.Contain(func() { // a panic is reported when the run is analysed
+	_ = engine.CatchPanic(func() { // a panic is reported when the run is analysed
 		if spent := r.Addr().Scenario.Ending(r.Setup()).Spent; spent != nil && spent(r.State()) != "" {
 			line = "The run ends here, at the model’s bound on " + spent(r.State()) + "."
 		}

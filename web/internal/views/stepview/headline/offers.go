@@ -19,11 +19,11 @@ import (
 func consequenceButton(r *steprun.Run) controls.Button {
 	step := r.Addr().Step
 	preset, ok := r.Addr().Scenario.Offered(engine.AtTicketFailure)
-	if !ok || step != r.OwnExtendedRun().Marks.Failure || !hasWatchedMainRun(r) {
+	if !ok || step != r.OwnExtendedRun().Landmarks.Failure || !hasWatchedMainRun(r) {
 		return controls.Button{}
 	}
-	at, _ := r.Places().Preset(r.Addr().Scenario, preset.Name)
-	return related.PlayButton(r, "consequence", preset.Offer.Label, at.At(len(at.Schedule)), step)
+	at, _ := r.URLs().Preset(r.Addr().Scenario, preset.Name)
+	return related.PlayButton(r, "consequence", preset.Offer.Label, at.AtStep(len(at.Schedule)), step)
 }
 
 // deadEndButton returns the main button at the end of a patched run whose replicas cannot converge, or the zero button.
@@ -44,7 +44,7 @@ func ticketRunButton(r *steprun.Run) controls.Button {
 		return controls.Button{}
 	}
 	for _, box := range r.Verdict().Boxes {
-		if box.Setup != r.Setup() && (box.Of == nil || box.Of.Extended.Marks.Failure >= 0) {
+		if box.Setup != r.Setup() && (box.Result == nil || box.Result.Extended.Landmarks.Failure >= 0) {
 			return controls.Button{}
 		}
 	}
@@ -57,10 +57,10 @@ func ticketRunButton(r *steprun.Run) controls.Button {
 func offerAtLimit(r *steprun.Run) (line string, link controls.Button) {
 	s := r.Addr().Scenario
 	preset, ok := s.Offered(engine.AtStatedLimit)
-	if !ok || r.Addr().Step != r.OwnExtendedRun().Marks.Failure {
+	if !ok || r.Addr().Step != r.OwnExtendedRun().Landmarks.Failure {
 		return "", link
 	}
-	at, _ := r.Places().Preset(s, preset.Name)
+	at, _ := r.URLs().Preset(s, preset.Name)
 	if !differsOnlyInBounds(r.Setup(), at.Setup) || !r.Commentary().IsStatedLimit() {
 		return "", link
 	}
@@ -78,13 +78,13 @@ func differsOnlyInBounds(setup, other engine.Setup) bool {
 // end of its tail.
 func playPresetButton(r *steprun.Run, id string, preset engine.Preset) (b controls.Button) {
 	r.TryModelCall(func() {
-		at, _ := r.Places().Preset(r.Addr().Scenario, preset.Name)
-		f := analysis.Analyze(r.Replays().Known(), at).Extended
+		at, _ := r.URLs().Preset(r.Addr().Scenario, preset.Name)
+		f := analysis.Analyze(r.Replays().CachedOnly(), at).Extended
 		last := steprun.LastTailStep(f)
-		if f.Marks.Failure >= 0 {
-			last = min(last, f.Marks.Failure)
+		if f.Landmarks.Failure >= 0 {
+			last = min(last, f.Landmarks.Failure)
 		}
-		b = related.PlayButton(r, id, preset.Offer.Label, f.StepInto(at, last).At(0), 0)
+		b = related.PlayButton(r, id, preset.Offer.Label, f.AddressAt(at, last).AtStep(0), 0)
 		b.Attributes["data-plays-to"] = fmt.Sprint(last)
 		b.Attributes["data-opening"] = "Another run: " + setupwords.RunTitle(at.Scenario, preset) + "\n" + sentences.Sentence(preset.Title)
 		b.Attributes["data-unseen"] = true

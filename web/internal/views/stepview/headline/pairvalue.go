@@ -29,7 +29,7 @@ func differingCell(a, b engine.View) (secondary string) {
 	for _, key := range compare.Cells(a, b) {
 		inA, isInA := a.Cell(key)
 		inB, isInB := b.Cell(key)
-		if !isInA || !isInB || inA.Said() == inB.Said() {
+		if !isInA || !isInB || inA.DisplayText() == inB.DisplayText() {
 			continue
 		}
 		if !inA.Derived && !inA.Tally {
@@ -43,8 +43,8 @@ func differingCell(a, b engine.View) (secondary string) {
 }
 
 func valueOf(c engine.Cell) string {
-	if c.Said() == "–" {
+	if c.DisplayText() == "–" {
 		return "none"
 	}
-	return c.Said()
+	return c.DisplayText()
 }

@@ -5,8 +5,8 @@ import (
 	"interleave/engine/continuation"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
 	"interleave/web/internal/steprun"
+	"interleave/web/internal/urls"
 	"interleave/web/internal/views/stepview/related"
 )
 
@@ -32,8 +32,8 @@ func sequelButton(r *steprun.Run) (b controls.Button, c continuation.Continuatio
 // are the report's own run and the shorter run that the start page plays.
 func hasWatchedMainRun(r *steprun.Run) bool {
 	s := r.Addr().Scenario
-	report, _ := r.Places().ReportRun(s)
-	short, _ := places.PictureRun(r.Places(), s)
+	report, _ := r.URLs().ReportRun(s)
+	short, _ := urls.PictureRun(r.URLs(), s)
 	for _, run := range []address.Address{report, short} {
 		isThatRun := r.Addr().Preset != "" && r.Addr().Preset == run.Preset && r.Setup() == run.Setup
 		if isThatRun && (r.HasFailed() || r.Addr().Step >= len(run.Schedule)) {
@@ -45,9 +45,9 @@ func hasWatchedMainRun(r *steprun.Run) bool {
 
 // checkButton returns the link from the end of a patched run to Check.
 func checkButton(r *steprun.Run, label string) controls.Button {
-	return controls.Button{ID: "every-order", Label: label, Link: page.Link{Href: r.Places().Check(r.Addr().Scenario.Default())}}
+	return controls.Button{ID: "every-order", Label: label, Link: page.Link{Href: r.URLs().Check(r.Addr().Scenario.Default())}}
 }
 
 func nextBugButton(r *steprun.Run) controls.Button {
-	return controls.Button{ID: "next-bug", Label: "Next bug", Link: page.Link{Href: places.NextBug(r.Places(), r.Addr().Scenario)}}
+	return controls.Button{ID: "next-bug", Label: "Next bug", Link: page.Link{Href: urls.NextBug(r.URLs(), r.Addr().Scenario)}}
 }

@@ -116,7 +116,7 @@ func messageMenuView(m messageMenu) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = page.Control(page.Link{Go: v.toggle}, "item", templ.Attributes{"role": "checkbox", "aria-checked": fmt.Sprint(v.HoldsMessages), "data-name": v.Name}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Control(page.Link{Command: v.toggle}, "item", templ.Attributes{"role": "checkbox", "aria-checked": fmt.Sprint(v.HoldsMessages), "data-name": v.Name}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -7,7 +7,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine/recorded"
-	"interleave/engine/recording"
+	"interleave/engine/traceinfo"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
 	"interleave/web/internal/steprun"
@@ -63,7 +63,7 @@ type listedStep struct {
 
 func newListedStep(r *steprun.Run, n int) listedStep {
 	s := listedStep{number: n, isShown: n == r.Addr().Step, link: r.StepLink(n), class: stepClass(r, n)}
-	s.action = cmp.Or(recording.Of(r.Addr().Scenario).StartName, "the start")
+	s.action = cmp.Or(traceinfo.Of(r.Addr().Scenario).StartName, "the start")
 	if n > 0 {
 		s.action = r.Trace().Words(n).Sentence
 		s.actor = recorded.Actor(r.Trace(), n)

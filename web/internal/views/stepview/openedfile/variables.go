@@ -29,7 +29,7 @@ type variable struct {
 // fileVariables returns the variables of the opened file, sorted by name.
 func fileVariables(r *steprun.Run) []variable {
 	choices := map[string]string{}
-	pinned := r.Addr().Look.Pinned()
+	pinned := r.Addr().Display.Pinned()
 	for _, a := range r.Setup().All() {
 		choices[a.Key] = a.Choice
 	}
@@ -44,7 +44,7 @@ func fileVariables(r *steprun.Run) []variable {
 // variableBar holds the controls that filter the diagram of an opened file.
 type variableBar struct {
 	form      page.AddressForm
-	look      address.Look
+	display   address.Display
 	processes []controls.MenuItem
 	messages  messageMenu
 	variables []variable
@@ -56,13 +56,13 @@ func newVariableBar(r *steprun.Run) variableBar {
 	choices, current := processChoices(r)
 	b := variableBar{
 		form:      r.AddressForm(),
-		look:      r.Addr().Look,
+		display:   r.Addr().Display,
 		processes: settingItems(recorded.ProcessSetting, choices, current),
 		messages:  newMessageMenu(r),
 		variables: fileVariables(r),
 	}
 	for _, offer := range recorded.OtherProcesses(r.Setup()) {
-		link := page.Link{Go: "v." + recorded.ProcessSetting + "." + offer.Key}
+		link := page.Link{Command: "v." + recorded.ProcessSetting + "." + offer.Key}
 		b.otherProcesses = append(b.otherProcesses, controls.Button{Label: offer.Title, Link: link})
 	}
 	return b
@@ -77,7 +77,7 @@ func settingItems(key string, choices []engine.Option, current string) []control
 			Label:   o.Title,
 			Note:    describeChoice(o),
 			Current: o.Key == current,
-			Link:    page.Link{Go: "v." + key + "." + o.Key},
+			Link:    page.Link{Command: "v." + key + "." + o.Key},
 		})
 	}
 	return all
@@ -166,40 +166,40 @@ func FilterVariables(r *steprun.Run, drawn *diagram.Diagram) (tools func(scene.P
 	drawn.Scene.Nodes = slices.Clone(drawn.Scene.Nodes)
 	for i := range drawn.Scene.Nodes {
 		node := &drawn.Scene.Nodes[i]
-		node.Places = filterPlaces(node.Places, r.Addr().Look, func(name string) bool { return byName[name].isPinned })
+		node.Places = filterPlaces(node.Places, r.Addr().Display, func(name string) bool { return byName[name].isPinned })
 	}
 	return func(place scene.Place) templ.Component { return variableTools(byName[place.Tree.Key], "-1") }
 }
 
 // describeUnmatchedFilter says why the reader's filter leaves nothing of a scene. It returns "" if it
 // leaves something.
-func describeUnmatchedFilter(drawing scene.Scene, look address.Look, variables []variable) string {
-	hasMatch := func(look address.Look) bool {
+func describeUnmatchedFilter(drawing scene.Scene, display address.Display, variables []variable) string {
+	hasMatch := func(display address.Display) bool {
 		return slices.ContainsFunc(drawing.Nodes, func(n scene.Node) bool {
-			return len(filterPlaces(n.Places, look, func(string) bool { return false })) > 0
+			return len(filterPlaces(n.Places, display, func(string) bool { return false })) > 0
 		})
 	}
-	words := strings.Fields(strings.ToLower(look.Filter))
-	if len(words) == 0 || hasMatch(look) {
+	words := strings.Fields(strings.ToLower(display.Filter))
+	if len(words) == 0 || hasMatch(display) {
 		return ""
 	}
-	look.OnlyChanged = false
-	if hasMatch(look) {
-		return fmt.Sprintf("Nothing that matches “%s” changes in this step.", look.Filter)
+	display.OnlyChanged = false
+	if hasMatch(display) {
+		return fmt.Sprintf("Nothing that matches “%s” changes in this step.", display.Filter)
 	}
 	for _, v := range variables {
 		if v.isHidden && containsAny(v.Name, words) {
 			return v.Name + " matches, but is hidden. Show it under Variables."
 		}
 	}
-	return fmt.Sprintf("No name in the diagram matches “%s”. The filter does not search values.", look.Filter)
+	return fmt.Sprintf("No name in the diagram matches “%s”. The filter does not search values.", display.Filter)
 }
 
 // filterPlaces returns the places (the variables of a node) to show: first the pinned ones, whole,
 // then the others, cut down by the reader's filter text and "only what changed".
-func filterPlaces(places []scene.Place, look address.Look, isPinned func(variable string) bool) []scene.Place {
+func filterPlaces(places []scene.Place, display address.Display, isPinned func(variable string) bool) []scene.Place {
 	var pinned, rest []scene.Place
-	words := strings.Fields(strings.ToLower(look.Filter))
+	words := strings.Fields(strings.ToLower(display.Filter))
 	for _, place := range places {
 		if isPinned(place.Tree.Key) {
 			place.Essential = true
@@ -208,7 +208,7 @@ func filterPlaces(places []scene.Place, look address.Look, isPinned func(variabl
 		}
 		tree := *place.Tree
 		isKept := true
-		if look.OnlyChanged {
+		if display.OnlyChanged {
 			tree, isKept = keepChangedFields(tree)
 		}
 		if isKept && len(words) > 0 && !containsAny(place.Title, words) {

@@ -32,15 +32,15 @@ func changedCells(r *steprun.Run) []change {
 		component, _, _ := strings.Cut(c.Key, "/")
 		one := change{Mark: c.Mark(), Where: r.Addr().Scenario.TitleOf(component) + " · " + cell.Label, Before: c.Before, After: c.After}
 		if is && was {
-			one.Before = old.Beside(cell).Said()
-			one.After = cell.Beside(old).Said()
+			one.Before = old.Beside(cell).DisplayText()
+			one.After = cell.Beside(old).DisplayText()
 		}
 		switch one.Mark {
 		case engine.Added:
 			one.Before = ""
 		case engine.Removed:
 			one.Before = ""
-			one.After = old.Said()
+			one.After = old.DisplayText()
 		}
 		all = append(all, one)
 	}
@@ -71,13 +71,13 @@ func newEffects(r *steprun.Run) *effects {
 	event := r.Trace().Event(n)
 	e := &effects{
 		step:       n,
-		skipReason: sentences.Spell(s, r.Trace().Steps[n].Reason),
+		skipReason: sentences.HumanizeSettings(s, r.Trace().Steps[n].Reason),
 		changes:    changedCells(r),
 		source:     event.Source,
 		system:     systems.Of(s).Name,
 		function:   event.Function,
 	}
-	for _, m := range r.Trace().Passages(n) {
+	for _, m := range r.Trace().MessageEvents(n) {
 		e.messages = append(e.messages, message{s.TitleOf(m.Named().From), s.TitleOf(m.Named().To), m.Text + deliveryNote(m)})
 	}
 	return e

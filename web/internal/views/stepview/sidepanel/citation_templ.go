@@ -15,8 +15,8 @@ import (
 
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
 	"interleave/web/internal/steprun"
+	"interleave/web/internal/urls"
 )
 
 // citedPoints renders the points and the claims for which r is the evidence.
@@ -39,7 +39,7 @@ func citedPoints(r *steprun.Run) templ.Component {
 		ctx = templ.ClearChildren(ctx)
 		for i, c := range r.Citations() {
 			if c.IsClaim() {
-				templ_7745c5c3_Err = citedClaim(c, r.Places().About(r.Addr().Scenario), !slices.ContainsFunc(r.Citations()[i+1:], isControl)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = citedClaim(c, r.URLs().About(r.Addr().Scenario), !slices.ContainsFunc(r.Citations()[i+1:], isControl)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -75,9 +75,9 @@ func citedPoints(r *steprun.Run) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var4 string
-				templ_7745c5c3_Var4, templ_7745c5c3_Err = templruntime.NewAttributeExpression(r.Places().Check(r.Addr().Scenario.Default())).ResolveURL(ctx)
+				templ_7745c5c3_Var4, templ_7745c5c3_Err = templruntime.NewAttributeExpression(r.URLs().Check(r.Addr().Scenario.Default())).ResolveURL(ctx)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/stepview/sidepanel/citation.templ`, Line: 21, Col: 74}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/stepview/sidepanel/citation.templ`, Line: 21, Col: 72}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var4)
 				if templ_7745c5c3_Err != nil {
@@ -90,7 +90,7 @@ func citedPoints(r *steprun.Run) templ.Component {
 				var templ_7745c5c3_Var5 string
 				templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(nameViolation(c))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/stepview/sidepanel/citation.templ`, Line: 21, Col: 129}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/stepview/sidepanel/citation.templ`, Line: 21, Col: 127}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 				if templ_7745c5c3_Err != nil {
@@ -137,9 +137,9 @@ func citedPoints(r *steprun.Run) templ.Component {
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var8 string
-					templ_7745c5c3_Var8, templ_7745c5c3_Err = templruntime.NewAttributeExpression(r.Places().Failures(r.Addr().Scenario)).ResolveURL(ctx)
+					templ_7745c5c3_Var8, templ_7745c5c3_Err = templruntime.NewAttributeExpression(r.URLs().Failures(r.Addr().Scenario)).ResolveURL(ctx)
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/stepview/sidepanel/citation.templ`, Line: 28, Col: 54}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/stepview/sidepanel/citation.templ`, Line: 28, Col: 52}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var8)
 					if templ_7745c5c3_Err != nil {
@@ -155,9 +155,9 @@ func citedPoints(r *steprun.Run) templ.Component {
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var9 string
-					templ_7745c5c3_Var9, templ_7745c5c3_Err = templruntime.NewAttributeExpression(r.Places().About(r.Addr().Scenario) + "#" + c.Anchor).ResolveURL(ctx)
+					templ_7745c5c3_Var9, templ_7745c5c3_Err = templruntime.NewAttributeExpression(r.URLs().About(r.Addr().Scenario) + "#" + c.Anchor).ResolveURL(ctx)
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/stepview/sidepanel/citation.templ`, Line: 30, Col: 68}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/stepview/sidepanel/citation.templ`, Line: 30, Col: 66}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var9)
 					if templ_7745c5c3_Err != nil {
@@ -189,7 +189,7 @@ func citedPoints(r *steprun.Run) templ.Component {
 
 // citedClaim renders a claim, whose number links to its entry on the Report. Only the last of several controls says
 // what a control is.
-func citedClaim(c places.Citation, reportURL string, explainsControl bool) templ.Component {
+func citedClaim(c urls.Citation, reportURL string, explainsControl bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -263,17 +263,17 @@ func citedClaim(c places.Citation, reportURL string, explainsControl bool) templ
 	})
 }
 
-func nameViolation(c places.Citation) string {
+func nameViolation(c urls.Citation) string {
 	if c.IsLatent {
 		return "latent defect"
 	}
 	return "failure"
 }
 
-func isControl(c places.Citation) bool { return c.Role == places.ControlRun }
+func isControl(c urls.Citation) bool { return c.Role == urls.ControlRun }
 
 // describeEvidence returns the sentences on the evidence for a point, for the page of one step.
-func describeEvidence(c places.Citation, step int) string {
+func describeEvidence(c urls.Citation, step int) string {
 	var seen, other string
 	if c.RealBuild != "" {
 		seen = "Also seen on real " + c.RealBuild + "."

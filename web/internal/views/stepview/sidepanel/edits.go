@@ -5,7 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 	"interleave/web/internal/steprun"
@@ -17,7 +17,7 @@ import (
 type edit struct {
 	Label string
 	Says  string // the result of the changed run
-	Tone  fix.Tone
+	Tone  assess.Tone
 	Link  page.Link
 }
 
@@ -41,7 +41,7 @@ func stepEditOptions(r *steprun.Run) []edit {
 		e := edit{Label: labels[verb], Link: r.LinkAway(to, verb)}
 		if !r.TryModelCall(func() { e.Tone, e.Says = describeEditResult(r, before, to.Schedule) }) {
 			e.Says = sentences.Fails
-			e.Tone = fix.Neutral
+			e.Tone = assess.Neutral
 		}
 		all = append(all, e)
 	}
@@ -51,16 +51,16 @@ func stepEditOptions(r *steprun.Run) []edit {
 // describeEditResult replays events, an edited schedule of r, and returns a text with its tone. The text says
 // whether r's main violation remains or, if r has none, whether any property is violated. It also counts the events
 // of the trace before that can no longer happen.
-func describeEditResult(r *steprun.Run, before engine.Trace, events engine.Schedule) (tone fix.Tone, says string) {
+func describeEditResult(r *steprun.Run, before engine.Trace, events engine.Schedule) (tone assess.Tone, says string) {
 	run := r.Analysis().Variant(r.Setup(), events)
 	t := run.Trace
 	about, ok := r.Analysis().MainViolation()
 	switch n := compare.FirstViolation(t, about.Property); {
 	case n >= 0 && ok:
-		tone = fix.Bad
+		tone = assess.Bad
 		says = sentences.StillViolates(n, about.Title)
 	case n < 0 && ok:
-		tone = fix.Neutral
+		tone = assess.Neutral
 		says = sentences.Avoids(about.Title)
 	default:
 		tone, says = related.DescribeRunStatus(run)

@@ -35,19 +35,19 @@ const showMeID = "show-me"
 // showFailureButton returns the button "Show me", which leads to the failure that an outlook announces. With
 // JavaScript it plays the steps up to there, unless the run is long. It is the zero button without a counterexample.
 func showFailureButton(r *steprun.Run, o *analysis.Outlook) controls.Button {
-	failure, ok := analysis.VersionResult{Ending: analysis.Ending{Outlook: o}, Of: r.Result()}.FailureAddress()
+	failure, ok := analysis.VersionResult{Ending: analysis.Ending{Outlook: o}, Result: r.Result()}.FailureAddress()
 	switch {
 	case !ok:
 		return controls.Button{}
 	case r.HasLongAddress():
-		return controls.Button{ID: showMeID, Label: "Show me", Link: page.Link{Go: "harm"}}
+		return controls.Button{ID: showMeID, Label: "Show me", Link: page.Link{Command: "harm"}}
 	}
 	return related.PlayButton(r, showMeID, "Show me", failure, failure.Step-len(o.Counterexample))
 }
 
 // playAheadButton is like [related.PlayButton] for a later step of r or of its tail.
 func playAheadButton(r *steprun.Run, id, label string, step int) controls.Button {
-	to := r.OwnExtendedRun().StepInto(r.Addr(), step)
+	to := r.OwnExtendedRun().AddressAt(r.Addr(), step)
 	if r.HasLongAddress() {
 		return controls.Button{ID: id, Label: label, Link: r.Link(to, fmt.Sprint("k.", to.Step))}
 	}
@@ -57,7 +57,7 @@ func playAheadButton(r *steprun.Run, id, label string, step int) controls.Button
 // leaveAloneButton returns "Run to the end", which plays r's tail. It is the zero button if r has no tail, or if
 // Next follows the tail anyway.
 func leaveAloneButton(r *steprun.Run) controls.Button {
-	if f := r.OwnExtendedRun(); f.Trace.Len() == f.Own || slices.Equal(f.Schedule, r.Ahead().Schedule) {
+	if f := r.OwnExtendedRun(); f.Trace.Len() == f.StepsBeforeTail || slices.Equal(f.Schedule, r.Ahead().Schedule) {
 		return controls.Button{}
 	}
 	return playAheadButton(r, "leave-alone", "Run to the end", steprun.LastTailStep(r.OwnExtendedRun()))
@@ -65,7 +65,7 @@ func leaveAloneButton(r *steprun.Run) controls.Button {
 
 // ticketRunButton returns the link to the start of the ticket's own run, or the zero button if there is none.
 func ticketRunButton(r *steprun.Run) controls.Button {
-	at, ok := r.Places().ReportRun(r.Addr().Scenario)
+	at, ok := r.URLs().ReportRun(r.Addr().Scenario)
 	if !ok {
 		return controls.Button{}
 	}
@@ -90,8 +90,8 @@ func stallButton(r *steprun.Run) controls.Button {
 
 // presetButton returns a button that opens a preset, or the zero button if there is no such preset.
 func presetButton(r *steprun.Run, label, preset string) controls.Button {
-	if at, ok := r.Places().Preset(r.Addr().Scenario, preset); ok {
-		return controls.Button{Label: label, Link: page.Link{Href: r.Places().Href(at)}}
+	if at, ok := r.URLs().Preset(r.Addr().Scenario, preset); ok {
+		return controls.Button{Label: label, Link: page.Link{Href: r.URLs().Href(at)}}
 	}
 	return controls.Button{}
 }

@@ -6,9 +6,9 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/recording"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/engine/sentences"
+	"interleave/engine/traceinfo"
 	"interleave/web/internal/page"
 	"interleave/web/internal/searches"
 	"interleave/web/internal/steprun"
@@ -28,7 +28,7 @@ func newPropertyLists(runs []*steprun.Run) []propertyList {
 		if task.IsTask() {
 			list.heading = "The property to violate"
 		}
-		for i, v := range run.Trace().Steps[run.Addr().Step].Verdicts {
+		for i, v := range run.Trace().Steps[run.Addr().Step].Properties {
 			if task.IsTask() && v.Property != task.Property {
 				continue
 			}
@@ -48,7 +48,7 @@ func newPropertyLists(runs []*steprun.Run) []propertyList {
 // it begins with the run's caption.
 func propertiesHeading(r *steprun.Run) string {
 	now := len(r.Analysis().Violations(r.Addr().Step))
-	count := sentences.Properties(now, len(r.Trace().Steps[r.Addr().Step].Verdicts))
+	count := sentences.Properties(now, len(r.Trace().Steps[r.Addr().Step].Properties))
 	if earlier := countEarlierViolations(r); now == 0 && earlier > 0 {
 		count = fmt.Sprintf("No property violated now; %d earlier", earlier)
 	}
@@ -63,8 +63,8 @@ func countEarlierViolations(r *steprun.Run) (count int) {
 	if first := r.FirstViolationStep(); first < 0 || first >= r.Addr().Step {
 		return 0
 	}
-	for i := range r.Trace().Steps[0].Verdicts {
-		if slices.ContainsFunc(r.Trace().Steps[:r.Addr().Step], func(s engine.Step) bool { return s.Verdicts[i].Defect() }) {
+	for i := range r.Trace().Steps[0].Properties {
+		if slices.ContainsFunc(r.Trace().Steps[:r.Addr().Step], func(s engine.Step) bool { return s.Properties[i].IsRequiredViolation() }) {
 			count++
 		}
 	}
@@ -74,7 +74,7 @@ func countEarlierViolations(r *steprun.Run) (count int) {
 // property is an entry of a propertyList: the status of one property at the step shown.
 type property struct {
 	Title      string
-	Tone       fix.Tone
+	Tone       assess.Tone
 	Mark, Word string
 	Reason     string
 	When       string // "first violated at step 15"
@@ -84,51 +84,51 @@ type property struct {
 }
 
 var propertiesByOutcome = map[engine.Outcome]property{
-	engine.Holds:      {Mark: "✓", Tone: fix.Good, Word: "holds"},
-	engine.Broken:     {Mark: "✕", Tone: fix.Bad, Word: "violated"},
-	engine.Reached:    {Mark: "✓", Tone: fix.Good, Word: "reached", When: "it has happened"},
-	engine.NotReached: {Mark: "·", Tone: fix.Neutral, Word: "not reached yet", When: "it has not happened yet"},
-	engine.Unknown:    {Mark: "?", Tone: fix.Neutral, Word: "unknown while stepping"},
+	engine.Holds:      {Mark: "✓", Tone: assess.Good, Word: "holds"},
+	engine.Violated:   {Mark: "✕", Tone: assess.Bad, Word: "violated"},
+	engine.Reached:    {Mark: "✓", Tone: assess.Good, Word: "reached", When: "it has happened"},
+	engine.NotReached: {Mark: "·", Tone: assess.Neutral, Word: "not reached yet", When: "it has not happened yet"},
+	engine.Unknown:    {Mark: "?", Tone: assess.Neutral, Word: "unknown while stepping"},
 }
 
 // newProperty returns the status of the setup's i-th property at the step shown.
 func newProperty(run *steprun.Run, i int) property {
-	v := run.Trace().Steps[run.Addr().Step].Verdicts[i]
-	if recording.Of(run.Addr().Scenario).ViolatesAction && v.Outcome != engine.Broken {
+	v := run.Trace().Steps[run.Addr().Step].Properties[i]
+	if traceinfo.Of(run.Addr().Scenario).ViolatesAction && v.Result != engine.Violated {
 		// JSON has an action property as a liveness property, but the checker has passed each step before the last.
 		v.Kind = engine.KindAlways
-		v.Outcome = engine.Holds
+		v.Result = engine.Holds
 		v.Reason = ""
 	}
-	r := propertiesByOutcome[v.Outcome]
+	r := propertiesByOutcome[v.Result]
 	r.Step = -1
 	if v.Inapplicable != "" { // its title says why
-		return property{Mark: "–", Tone: fix.Neutral, Word: "does not apply", Step: -1}
+		return property{Mark: "–", Tone: assess.Neutral, Word: "does not apply", Step: -1}
 	}
 	if v.Kind == engine.KindReachable {
 		return r
 	}
 	r.Reason = v.Reason
-	if v.Optional && v.Outcome == engine.Broken {
+	if v.Optional && v.Result == engine.Violated {
 		r.Mark = "○"
-		r.Tone = fix.Neutral
+		r.Tone = assess.Neutral
 		r.Word = "false, but not required"
 		r.When = "False here, but this version is not required to satisfy it."
 		return r
 	}
-	if v.Outcome == engine.Broken && run.Offers(steprun.WithResult) && run.OwnExtendedRun().IsCause(v.Property) {
-		r.Mark = fix.Warning.Mark()
-		r.Tone = fix.Warning
+	if v.Result == engine.Violated && run.Offers(steprun.FeatureResult) && run.OwnExtendedRun().IsCause(v.Property) {
+		r.Mark = assess.Warning.Mark()
+		r.Tone = assess.Warning
 		r.Word = "violated, which is a latent defect"
 	}
-	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
+	if v.Kind == engine.KindEventually && v.Result != engine.Violated {
 		addLivenessResult(run, v.Property, &r)
 	}
 	n := firstViolationStep(run, i)
 	if n < 0 {
 		return r
 	}
-	if first, _ := run.Timeline().Loop(); first > 0 || recording.Of(run.Addr().Scenario).MayLackViolation() {
+	if first, _ := run.Timeline().Loop(); first > 0 || traceinfo.Of(run.Addr().Scenario).MayLackViolation() {
 		return r // no single step of the file is to blame
 	}
 	switch {
@@ -146,10 +146,10 @@ func newProperty(run *steprun.Run, i int) property {
 
 // firstViolationStep returns the first step at which property i is violated, or -1.
 func firstViolationStep(r *steprun.Run, i int) int {
-	if !recording.Of(r.Addr().Scenario).Origin.CanBranch() { // a trace has one property, and may be very long
+	if !traceinfo.Of(r.Addr().Scenario).Origin.CanBranch() { // a trace has one property, and may be very long
 		return r.FirstViolationStep()
 	}
-	return slices.IndexFunc(r.Trace().Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })
+	return slices.IndexFunc(r.Trace().Steps, func(s engine.Step) bool { return s.Properties[i].Result == engine.Violated })
 }
 
 // addLivenessResult records in r what the newest search of run's setup has found about a liveness property.
@@ -162,9 +162,9 @@ func addLivenessResult(run *steprun.Run, property string, r *property) {
 		*r = propertiesByOutcome[engine.Holds]
 		r.Step = -1
 		r.When = withEarlierSearchNote(found, found.Result.Sentence(a))
-	case engine.Broken:
+	case engine.Violated:
 		r.Reason = withEarlierSearchNote(found, "This liveness property is violated in some interleavings")
-		r.Never = run.Places().Href(address.Of(run.Addr().Scenario, run.Setup(), a.Schedule).At(0))
+		r.Never = run.URLs().Href(address.Of(run.Addr().Scenario, run.Setup(), a.Schedule).AtStep(0))
 	}
 }
 

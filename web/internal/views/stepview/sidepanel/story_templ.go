@@ -56,7 +56,7 @@ func storyOfRun(r *steprun.Run, story templ.Component) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if sentence := skippedStepsSentence(r); sentence != "" && (r.Offers(steprun.WithSecondRun) || r.OwnExtendedRun().Marks.Unfit >= 0) {
+		if sentence := skippedStepsSentence(r); sentence != "" && (r.Offers(steprun.FeatureSecondRun) || r.OwnExtendedRun().Landmarks.Infeasible >= 0) {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<p class=\"missed\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
 	"interleave/web/internal/replays"
@@ -23,11 +23,11 @@ func forkButton(r *steprun.Run) (fork controls.Button) {
 	best := 0
 	for i, other := range r.Addr().Branches {
 		path := r.Addr().Path(other)
-		back := r.Addr().Onto(path, other.Step)
+		back := r.Addr().BranchTo(path, other.Step)
 		label := "↩ original run"
 		rank := 0
 		for _, preset := range s.Presets {
-			at, _ := r.Places().Preset(s, preset.Name)
+			at, _ := r.URLs().Preset(s, preset.Name)
 			n := len(at.Schedule)
 			isOnBranch := n > other.Step && n <= len(path) && slices.Equal(at.Schedule, path[:n])
 			isFirstInThisSetup := back.Preset == "" && at.Setup == r.Addr().Setup
@@ -55,18 +55,18 @@ func forkButton(r *steprun.Run) (fork controls.Button) {
 // returns the zero button if r does not diverge, is a preset, has other settings, or is in a challenge
 // or a comparison.
 func reportForkButton(r *steprun.Run) controls.Button {
-	report, ok := r.Places().ReportRun(r.Addr().Scenario)
-	if !ok || !r.Offers(steprun.WithFuture) || r.Addr().Compares() {
+	report, ok := r.URLs().ReportRun(r.Addr().Scenario)
+	if !ok || !r.Offers(steprun.FeatureFuture) || r.Addr().Compares() {
 		return controls.Button{}
 	}
-	if _, isPreset := r.MatchingPreset(); isPreset || fix.Settings(report.Setup, r.Setup()) != "" {
+	if _, isPreset := r.MatchingPreset(); isPreset || assess.Settings(report.Setup, r.Setup()) != "" {
 		return controls.Button{}
 	}
 	n := replays.CommonLength(report.Schedule, r.Addr().Schedule)
 	if n == len(report.Schedule) || n == len(r.Addr().Schedule) {
 		return controls.Button{}
 	}
-	return newForkButton("↩ "+setupwords.ReportRun(r.Addr().Scenario), page.Link{Href: r.Places().Href(report.Under(r.Setup()).At(n))}, n)
+	return newForkButton("↩ "+setupwords.ReportRun(r.Addr().Scenario), page.Link{Href: r.URLs().Href(report.WithSetup(r.Setup()).AtStep(n))}, n)
 }
 
 func newForkButton(label string, back page.Link, n int) controls.Button {

@@ -28,7 +28,7 @@ func newHistoryMenu(at steprun.Position, shown *timeline.History) *historyMenu {
 	if shown == nil {
 		return m
 	}
-	m.shown = r.Addr().Look.History
+	m.shown = r.Addr().Display.History
 	m.omitted = shown.OmittedLanes()
 	m.close = controls.Button{ID: "close-history", Label: "Close", Link: steprun.HistoryLink(""), Attributes: templ.Attributes{"data-replaces": m.shown}}
 	if n := shown.LastChange(at.Step); n > 0 && n < at.Step {
@@ -40,7 +40,7 @@ func newHistoryMenu(at steprun.Position, shown *timeline.History) *historyMenu {
 // history returns the changes of the value whose history r's address asks for. It returns nil if there is no such
 // value, or if the page must hide later steps, as in a challenge.
 func history(r *steprun.Run) (h *timeline.History) {
-	if key := r.Addr().Look.History; key != "" && r.Offers(steprun.WithFuture) {
+	if key := r.Addr().Display.History; key != "" && r.Offers(steprun.FeatureFuture) {
 		r.TryModelCall(func() { h = steprun.Summarize(r, key, func() *timeline.History { return r.Timeline().History(key) }) })
 	}
 	return h
@@ -53,7 +53,7 @@ func (t Timeline) Notices(r *steprun.Run) []page.Notice {
 	if menu == nil {
 		return nil
 	}
-	switch key := r.Addr().Look.History; {
+	switch key := r.Addr().Display.History; {
 	case menu.shown != key:
 		return []page.Notice{{Text: fmt.Sprintf("This run has no value %s, so the timeline shows its events.", quote.Input(key))}}
 	case menu.omitted > 0:

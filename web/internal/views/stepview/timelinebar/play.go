@@ -22,7 +22,7 @@ type player struct {
 func newPlayer(runs []*steprun.Run) *player {
 	r := runs[0]
 	p := &player{nextViolation: nextViolatingStep(r), isAtFirstFailure: showsFirstFailure(r)}
-	if r.Offers(steprun.WithVerdict) {
+	if r.Offers(steprun.FeatureVerdict) {
 		r.TryModelCall(func() { p.known = cachedKnownKeyEvents(r) })
 	}
 	return p
@@ -39,7 +39,7 @@ func (p *player) attributes() templ.Attributes {
 // cachedKnownKeyEvents caches the result of [knownKeyEvents]. The result can change once the unpatched run has been
 // searched, so the results before and after that search are cached apart.
 func cachedKnownKeyEvents(r *steprun.Run) []int {
-	unpatched := r.Result().UnderRole(engine.SetupUnpatched)
+	unpatched := r.Result().WithRole(engine.SetupUnpatched)
 	if unpatched == nil {
 		return nil
 	}
@@ -53,13 +53,13 @@ func cachedKnownKeyEvents(r *steprun.Run) []int {
 // same step and can still pass there. Once the unpatched run has failed, even an equal event is part of the fix.
 func knownKeyEvents(r *steprun.Run, unpatched *analysis.ExtendedRun) (known []int) {
 	f := r.Ahead()
-	if f != r.OwnExtendedRun() || f.Marks.Acts < 0 {
+	if f != r.OwnExtendedRun() || f.Landmarks.Acts < 0 {
 		return nil
 	}
 	told := map[string]bool{}
 	for _, e := range r.Timeline().Events {
 		n := e.Step
-		if n <= f.Marks.Acts {
+		if n <= f.Landmarks.Acts {
 			continue
 		}
 		isBareConvergence := e.Look() == "converged" && f.Trace.KeyEvent(n).Name == "" && n < f.Trace.Len()
@@ -85,7 +85,7 @@ func isSameUnpatched(f, unpatched *analysis.ExtendedRun, n int) bool {
 	if n > unpatched.Trace.Len() || !unpatched.Trace.Steps[n].Happened() {
 		return false
 	}
-	canStillPass := unpatched.At(n) == analysis.Well || unpatched.At(n) == analysis.Dormant
+	canStillPass := unpatched.OutcomeAt(n) == analysis.OK || unpatched.OutcomeAt(n) == analysis.Latent
 	isSameEvent := unpatched.Schedule[n-1] == f.Schedule[n-1] && unpatched.Trace.KeyEvent(n).Name == f.Trace.KeyEvent(n).Name
 	return canStillPass && isSameEvent
 }
@@ -99,7 +99,7 @@ func showsFirstFailure(r *steprun.Run) bool {
 // nextViolatingStep returns the next step that violates a property, or 0 if none does.
 func nextViolatingStep(r *steprun.Run) int {
 	for _, n := range r.Timeline().Violations {
-		if n > r.Addr().Step && r.Offers(steprun.WithFuture) {
+		if n > r.Addr().Step && r.Offers(steprun.FeatureFuture) {
 			return n
 		}
 	}

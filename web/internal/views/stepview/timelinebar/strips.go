@@ -10,7 +10,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/render/timeline"
 	"interleave/engine/reorder"
-	"interleave/engine/report/fix"
+	"interleave/engine/report/assess"
 	"interleave/web/internal/page"
 	"interleave/web/internal/steprun"
 )
@@ -29,7 +29,7 @@ func (m *movedEvent) drawStrip(i int) timeline.Strip {
 		part := timeline.Stretch{First: moment.To, Last: moment.To, Text: m.whyImpossible(i)}
 		if moment.IsPossible() {
 			part = m.stretchOf(moment)
-			part.Links = []string{m.original.Places().Href(m.original.Addr().Moved(address.Move{To: moment.To, IsPatched: i > 0}))}
+			part.Links = []string{m.original.URLs().Href(m.original.Addr().Moved(address.Move{To: moment.To, IsPatched: i > 0}))}
 		}
 		if j := slices.IndexFunc(blocks, func(b reorder.Block) bool { return b.First <= moment.To && moment.To <= b.Last }); j >= 0 {
 			part = m.blockedStretch(part, blocks[j], i)
@@ -62,7 +62,7 @@ func (m *movedEvent) blockedStretch(part timeline.Stretch, b reorder.Block, stri
 	if b.Remedy == reorder.DelayOther {
 		part.Sign = "↔"
 		part.Text = "swap"
-		part.Instead = r.Places().Href(r.Addr().At(b.Other).Moved(address.Move{To: r.Addr().Step, IsPatched: strip > 0}))
+		part.Instead = r.URLs().Href(r.Addr().AtStep(b.Other).Moved(address.Move{To: r.Addr().Step, IsPatched: strip > 0}))
 		return part
 	}
 	if m.Strips[strip].Setup != r.Setup() { // the reason is known only in the run's own versions
@@ -71,7 +71,7 @@ func (m *movedEvent) blockedStretch(part timeline.Stretch, b reorder.Block, stri
 	if b.Remedy == reorder.NeedsOther {
 		part.Text = fmt.Sprint("needs step ", b.Other)
 	}
-	part.Instead = r.Places().Href(r.Addr().Moved(address.Move{To: b.Other, IsPatched: strip > 0}))
+	part.Instead = r.URLs().Href(r.Addr().Moved(address.Move{To: b.Other, IsPatched: strip > 0}))
 	return part
 }
 
@@ -108,14 +108,14 @@ func (m *movedEvent) stretchOf(moment reorder.Moment) timeline.Stretch {
 	part := timeline.Stretch{First: moment.To, Last: moment.To, Text: page.JoinNonEmpty(": ", "no failure", m.resultOf(moment))}
 	switch {
 	case moment.Failure != "":
-		part.Tone = string(fix.Bad)
+		part.Tone = string(assess.Bad)
 		part.Sign = string(analysis.Bad)
 		part.Text = moment.Failure
-	case moment.Outcome == analysis.Dormant:
+	case moment.Outcome == analysis.Latent:
 		part.Sign = string(analysis.Warning)
 		part.Text = page.JoinNonEmpty(": ", "latent defect", m.resultOf(moment))
 	case moment.Sign == analysis.Good:
-		part.Tone = string(fix.Good)
+		part.Tone = string(assess.Good)
 		part.Sign = string(analysis.Good)
 	}
 	return part

@@ -8,7 +8,7 @@ import (
 // wayOnText returns what the way on does, for the line beside Next.
 func wayOnText(r *steprun.Run) string {
 	e := r.Next().WayOn
-	text := sentences.Spell(r.Addr().Scenario, e.Words.Sentence)
+	text := sentences.HumanizeSettings(r.Addr().Scenario, e.Words.Sentence)
 	if e.IsInjected {
 		text += " (" + e.Setting + ")"
 	}
@@ -18,9 +18,9 @@ func wayOnText(r *steprun.Run) string {
 // WayOnURL returns the URL to which the way on leads. In a long run, whose controls submit a form, that is the form's URL.
 func WayOnURL(r *steprun.Run) string {
 	link := r.Next().WayOn.Link
-	if link.Go == "" {
+	if link.Command == "" {
 		return link.Href
 	}
 	form := r.AddressForm()
-	return form.Action + "?" + form.Query + "&to=" + link.Go
+	return form.Action + "?" + form.Query + "&to=" + link.Command
 }

@@ -381,7 +381,7 @@ func RunsMenuView(r *steprun.Run) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = page.PresetMenu(r.Places().Runs(s), currentPreset(r), len(s.Presets) <= maxUnfoldedRuns).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.PresetMenu(r.URLs().Runs(s), currentPreset(r), len(s.Presets) <= maxUnfoldedRuns).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

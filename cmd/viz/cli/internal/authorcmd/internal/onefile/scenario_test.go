@@ -35,7 +35,7 @@ func TestReplicasDivergeOnlyUnpatched(t *testing.T) {
 	for name, want := range map[string]string{"shipped": "✕ diverged", "patched": "n2 lags"} {
 		setup, _ := s.Named(name)
 		f := analysis.Extend(nil, setup, events)
-		got := f.Replicas().At(f.Own).Among("cached-balance", []string{"n1", "n2"}).Sign()
+		got := f.Replicas().At(f.StepsBeforeTail).Among("cached-balance", []string{"n1", "n2"}).Sign()
 		if got != want || (f.Convergence() >= 0) != (name == "patched") {
 			t.Errorf("%s: the sign is %q, want %q; it converges at step %d", name, got, want, f.Convergence())
 		}

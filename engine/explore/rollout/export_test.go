@@ -1,4 +1,0 @@
-package rollout
-
-// Subsets lets tests ask for more nodes than any report has.
-var Subsets = subsets

@@ -180,7 +180,7 @@ func newSite(c Config, hosting page.Hosting) *Site {
 	s.env = &httpx.Env{
 		URLs:           s.urls,
 		Catalog:        catalog.New(c.Scenarios, uploads),
-		Failures:       failureLog,
+		PanicLog:       failureLog,
 		Log:            c.Log,
 		Writes:         httpx.NewRateLimiter(writeBurst, writeInterval),
 		OwnGuesses:     httpx.NewRateLimiter(guessBurst, guessInterval),

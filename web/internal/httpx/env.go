@@ -21,7 +21,7 @@ import (
 type Env struct {
 	*urls.URLs
 	Catalog  *catalog.Catalog
-	Failures *paniclog.Log
+	PanicLog *paniclog.Log
 	Log      *slog.Logger
 	Router   http.Handler // all routes, below the base path
 

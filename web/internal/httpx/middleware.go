@@ -37,7 +37,7 @@ func (e *Env) Recover(next http.Handler) http.Handler {
 				f.In(sc.ID)
 				links = e.restartLinks(sc)
 			}
-			e.Failures.Record(f)
+			e.PanicLog.Record(f)
 			sentence := sentences.Sentence(f.Error()) + " This is a mistake in the model. The log of the server says more."
 			e.RenderProblem(w, r, http.StatusInternalServerError, "This state cannot be shown", sentence, links...)
 		}()

@@ -38,7 +38,7 @@ func (l *Log) Record(panicked *engine.Panic) {
 
 // CatchPanic calls f. If the model panics, CatchPanic records the failure and returns its message, so
 // that the rest of the page can still be shown.
-func (l *Log) Contain(sc *engine.Scenario, f func()) (message string) {
+func (l *Log) CatchPanic(sc *engine.Scenario, f func()) (message string) {
 	panicked := engine.CatchPanic(f)
 	if panicked == nil {
 		return ""

@@ -31,7 +31,7 @@ type reportCard struct {
 func (h *Handler) newReportCard(sc *engine.Scenario) (reportCard, *shownRun) {
 	c := reportCard{Scenario: sc, action: "Open"}
 	var run *shownRun
-	failed := h.Failures.Contain(sc, func() {
+	failed := h.PanicLog.CatchPanic(sc, func() {
 		if sc.Mistakes != nil {
 			panic(new(*sc.Mistakes)) // the card shows it like any failure of a model
 		}
@@ -53,7 +53,7 @@ func (h *Handler) withPatchLine(c reportCard) reportCard {
 	if c.failed != "" {
 		return c
 	}
-	h.Failures.Contain(c.Scenario, func() {
+	h.PanicLog.CatchPanic(c.Scenario, func() {
 		if result := patch.Of(c.Scenario).JudgeRows(h.searched); result.HasPatch() {
 			c.patch = result.CardLine()
 		}

@@ -19,7 +19,7 @@ func (h *Handler) newStartContent() startContent {
 		card, run := h.newReportCard(sc)
 		content.cards[sc.ID] = card
 		if sc == played && run != nil {
-			h.Failures.Contain(sc, func() { content.demo = newDemo(run) })
+			h.PanicLog.CatchPanic(sc, func() { content.demo = newDemo(run) })
 		}
 	}
 	return content

@@ -197,6 +197,6 @@ func (h *LinkHandler) describeLink(to LinkTarget, err error) string {
 		return fmt.Sprintf("It leads to “%s” in the walkthrough of %s, %s.", h.URLs.Title(c), c.Scenario.Issue, c.Scenario.Title)
 	}
 	a := h.Replays.Resolve(to.State).Shown
-	step, last := steprun.New(h.URLs, h.Replays, a, h.Failures.Record).CountSteps()
+	step, last := steprun.New(h.URLs, h.Replays, a, h.PanicLog.Record).CountSteps()
 	return fmt.Sprintf("It leads to step %d of %d of %s, %s.", step, last, a.Scenario.Issue, strings.TrimSuffix(a.Scenario.Title, "."))
 }

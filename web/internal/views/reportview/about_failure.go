@@ -39,7 +39,7 @@ func drawFailure(p *urls.URLs, log *paniclog.Log, sc *engine.Scenario) (f failur
 	if !ok {
 		return f
 	}
-	log.Contain(sc, func() {
+	log.CatchPanic(sc, func() {
 		run := analysis.Replay(at)
 		caption := fmt.Sprintf("Step %d of the %s.", at.Step, setupwords.ReportRun(sc))
 		if at.Preset != engine.ReportPresetName {

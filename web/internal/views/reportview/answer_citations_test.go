@@ -28,7 +28,7 @@ func TestCitationsReplayNothingForOtherRuns(t *testing.T) {
 	results := searches.NewResults(log)
 	t.Cleanup(results.Close)
 	results.KeepStored()
-	answers := &Answers{URLs: urls.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) }), Failures: log}
+	answers := &Answers{URLs: urls.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) }), PanicLog: log}
 	citationsOf := func(query string) []urls.Citation {
 		at, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, query)
 		if err != nil {

@@ -28,10 +28,10 @@ func (h *AboutHandler) AboutPage() http.HandlerFunc {
 		v := aboutView{
 			Frame: h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "pages.css"),
 			URLs:  h.URLs, Scenario: sc, Answer: h.Answers.of(sc, h.Snapshot(sc)), Rows: rows, More: more,
-			failure: h.pictures.Get(sc, func(sc *engine.Scenario) failurePicture { return drawFailure(h.URLs, h.Failures, sc) }),
+			failure: h.pictures.Get(sc, func(sc *engine.Scenario) failurePicture { return drawFailure(h.URLs, h.PanicLog, sc) }),
 		}
 		v.severity = plainSeverity(sc)
-		h.Failures.Contain(sc, func() { v.severity = h.severities.Get(sc, newSeverity) })
+		h.PanicLog.CatchPanic(sc, func() { v.severity = h.severities.Get(sc, newSeverity) })
 		v.Share = v.Answer.share(h.Env, r, h.About(sc), "")
 		v.Here = h.PrintedURL(r, h.About(sc))
 		return v

@@ -57,7 +57,7 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 		URLs:  h.URLs, Addressed: setup, Setup: setup, Search: snap.Search, Answer: report,
 		Table: table, Simulation: snap.WatchSimulation(setup),
 		FaultToggles: h.Replays.FaultToggles,
-		OnPanic:      h.Failures.Record,
+		OnPanic:      h.PanicLog.Record,
 	}
 	snap.Watch(setup)
 	if detailed := v.detailedSetup(); detailed != setup {

@@ -35,7 +35,7 @@ func newCheckHandler(t *testing.T, s *engine.Scenario) *CheckHandler {
 	rs.PagesOnly = true
 	p := urls.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) })
 	return &CheckHandler{
-		Env: &httpx.Env{URLs: p, Failures: log}, Pool: rs.Pool, Snapshot: rs.Snapshot, Answers: &Answers{URLs: p, Failures: log},
+		Env: &httpx.Env{URLs: p, PanicLog: log}, Pool: rs.Pool, Snapshot: rs.Snapshot, Answers: &Answers{URLs: p, PanicLog: log},
 		Replays: replays.New(),
 	}
 }

@@ -16,7 +16,7 @@ import (
 // interrupted, so the rest is divided: a request then runs beside at most one of the parts.
 func (h *Handler) WarmUpTasks(a address.Address) []warmup.Task {
 	listRuns := func(context.Context) error {
-		h.Failures.Contain(a.Scenario, func() { h.Runs(a.Scenario) })
+		h.PanicLog.CatchPanic(a.Scenario, func() { h.Runs(a.Scenario) })
 		return nil
 	}
 	draw := func(ctx context.Context) error { return h.discardPage(ctx, h.Replays.CachedOnly(), a) }
@@ -37,6 +37,6 @@ func (h *Handler) searchTask(a address.Address) warmup.Task {
 // discardPage builds and renders the whole page of an address, for nobody.
 func (h *Handler) discardPage(ctx context.Context, backend analysis.Backend, a address.Address) (err error) {
 	r := (&http.Request{URL: &url.URL{}}).WithContext(ctx)
-	h.Failures.Contain(a.Scenario, func() { err = document(h.newPage(r, backend, a)).Render(ctx, io.Discard) })
+	h.PanicLog.CatchPanic(a.Scenario, func() { err = document(h.newPage(r, backend, a)).Render(ctx, io.Discard) })
 	return err
 }

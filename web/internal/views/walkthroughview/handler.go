@@ -37,7 +37,7 @@ func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
 			Replays:  cache,
 			Course:   urls.Course(env.URLs),
 			Lectures: urls.AllLectures(env.URLs),
-			OnPanic:  env.Failures.Record,
+			OnPanic:  env.PanicLog.Record,
 			pictures: &sync.Map{},
 		},
 		walkthroughs: map[string]func() (*walkthrough.Walkthrough, error){},

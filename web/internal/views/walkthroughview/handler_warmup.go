@@ -12,14 +12,14 @@ import (
 func (h *Handler) warmUpChapter(at address.Chapter) {
 	var chapter resolvedChapter
 	read := func(context.Context) (err error) {
-		h.Failures.Contain(at.Scenario, func() { chapter, err = h.resolveChapter(at) })
+		h.PanicLog.CatchPanic(at.Scenario, func() { chapter, err = h.resolveChapter(at) })
 		return err
 	}
 	draw := func(ctx context.Context) (err error) {
 		if chapter.whole == nil { // the chapter's own page says what is wrong
 			return nil
 		}
-		h.Failures.Contain(at.Scenario, func() {
+		h.PanicLog.CatchPanic(at.Scenario, func() {
 			p := h.view.chapter(chapter.whole, chapter.at, func(path string) string { return path }, h.ShortLinkForm())
 			err = p.Document().Render(ctx, io.Discard)
 		})

@@ -53,9 +53,9 @@ func lectureFaults(lecture *walkthrough.Lecture) []string {
 
 // ownTexts returns each text of a lecture's own chapter as a part.
 func ownTexts(c walkthrough.Chapter) []walkthrough.NarratedState {
-	narrateds := []walkthrough.NarratedState{c.Before, c.Shown}
+	narratedStates := []walkthrough.NarratedState{c.Before, c.Shown}
 	for _, panel := range c.Panels {
-		narrateds = append(narrateds, panel.Failure)
+		narratedStates = append(narratedStates, panel.Failure)
 	}
 	if c.Ask != nil {
 		question := c.Before
@@ -63,7 +63,7 @@ func ownTexts(c walkthrough.Chapter) []walkthrough.NarratedState {
 		for _, choice := range c.Ask.Choices {
 			question.Text += "\n\n" + choice.Text + "\n\n" + choice.Why
 		}
-		narrateds = append(narrateds, question)
+		narratedStates = append(narratedStates, question)
 	}
-	return narrateds
+	return narratedStates
 }

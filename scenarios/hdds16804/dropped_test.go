@@ -117,25 +117,25 @@ func TestChaptersDrawWhatTheyDrop(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var narrateds []walkthrough.NarratedState
+	var narratedStates []walkthrough.NarratedState
 	for _, c := range w.Chapters {
-		narrateds = append(narrateds, c.First(), c.Shown)
+		narratedStates = append(narratedStates, c.First(), c.Shown)
 		if c.Versus != nil {
-			narrateds = append(narrateds, c.Versus.Other)
+			narratedStates = append(narratedStates, c.Versus.Other)
 		}
 		if c.Experiment != nil {
 			for _, trial := range c.Experiment.Trials {
-				narrateds = append(narrateds, trial.NarratedState)
+				narratedStates = append(narratedStates, trial.NarratedState)
 			}
 		}
 		if c.Move != nil {
 			for _, detour := range c.Move.Detours {
-				narrateds = append(narrateds, detour.NarratedState)
+				narratedStates = append(narratedStates, detour.NarratedState)
 			}
 		}
 	}
 	checked := map[string]bool{}
-	for _, narrated := range narrateds {
+	for _, narrated := range narratedStates {
 		if run := narrated.Address.AtStep(0).String(); !checked[run] { // several chapters show one run
 			checked[run] = true
 			checkDrops(t, narrated.Address)

@@ -12,10 +12,10 @@ import (
 
 // shortenedLogs returns how many slots to draw of each log, by the key of its place. A log that the given parts'
 // runs mostly fill has no entry and is drawn whole, so that it looks the same from one chapter to the next.
-func shortenedLogs(narrateds []walkthrough.NarratedState) map[string]int {
+func shortenedLogs(narratedStates []walkthrough.NarratedState) map[string]int {
 	used := map[string]int{}
 	all := map[string]int{}
-	for _, narrated := range narrateds {
+	for _, narrated := range narratedStates {
 		trace := narrated.Trace()
 		for step := range narrated.Address.Step + 1 {
 			drawing, _ := trace.Scene(step)

@@ -102,20 +102,20 @@ func arrangementOf(c walkthrough.Chapter) picture {
 
 // intendedParts returns the parts of a chapter before and after the reader's turn, and those of its experiment.
 func intendedParts(c walkthrough.Chapter) []walkthrough.NarratedState {
-	narrateds := []walkthrough.NarratedState{c.First(), c.Shown}
+	narratedStates := []walkthrough.NarratedState{c.First(), c.Shown}
 	for i := 0; c.Experiment != nil && i < len(c.Experiment.Trials); i++ {
-		narrateds = append(narrateds, c.Experiment.Trials[i].NarratedState)
+		narratedStates = append(narratedStates, c.Experiment.Trials[i].NarratedState)
 	}
-	return narrateds
+	return narratedStates
 }
 
 // allParts returns the intended parts of a chapter and its detours.
 func allParts(c walkthrough.Chapter) []walkthrough.NarratedState {
-	narrateds := intendedParts(c)
+	narratedStates := intendedParts(c)
 	for i := 0; c.Move != nil && i < len(c.Move.Detours); i++ {
-		narrateds = append(narrateds, c.Move.Detours[i].NarratedState)
+		narratedStates = append(narratedStates, c.Move.Detours[i].NarratedState)
 	}
-	return narrateds
+	return narratedStates
 }
 
 // sharesSetupWith reports whether both chapters show one setup, before or after the reader's turn.
@@ -165,23 +165,23 @@ func isLandmark(n scene.Node, p scene.Place) bool {
 // turn. It adds the places that are flagged with the failure or its cause. If the chapter introduces and mentions no
 // place, it returns all places that the chapter may draw.
 func discussedPlaces(c walkthrough.Chapter) map[string]bool {
-	narrateds := []walkthrough.NarratedState{c.First(), c.Shown}
+	narratedStates := []walkthrough.NarratedState{c.First(), c.Shown}
 	var told []string
 	if c.Ask != nil {
 		told = slices.Clone(c.Ask.Cells)
 	}
 	if c.Move != nil {
 		for _, d := range c.Move.Detours {
-			narrateds = append(narrateds, d.NarratedState)
+			narratedStates = append(narratedStates, d.NarratedState)
 		}
 	}
-	for _, narrated := range narrateds {
+	for _, narrated := range narratedStates {
 		cells, _ := narrated.Told()
 		told = append(told, cells...)
 	}
 	isTold := func(key string) bool { return slices.Contains(told, key) }
 	keys := map[string]bool{}
-	for _, narrated := range narrateds {
+	for _, narrated := range narratedStates {
 		addPlaces(keys, narrated, func(p scene.Place) bool { return narrated.Introduces(p) || slices.ContainsFunc(p.AllCells(), isTold) })
 	}
 	namesNone := len(keys) == 0

@@ -22,13 +22,13 @@ func Lectures(t *testing.T, all []*engine.Scenario) {
 // lectureFaults lists what is wrong with a lecture, each with its line. Its own texts may have the numbers and values
 // of any chapter that it teaches.
 func lectureFaults(lecture *walkthrough.Lecture) []string {
-	if err := lecture.Check(); err != nil {
+	if err := lecture.Play(); err != nil {
 		return strings.Split(err.Error(), "\n")
 	}
 	vocabulary := diagramVocabulary{shown: map[string]bool{}, names: map[string]bool{}}
 	var texts []walkthrough.NarratedState
 	for _, stop := range lecture.Stops {
-		w, _ := stop.Read() // Check has read it
+		w, _ := stop.Read() // Play has read it
 		i, _ := walkthrough.Find(w.Abouts(), stop.At)
 		c := w.Chapters[i]
 		if w.IsLecture {

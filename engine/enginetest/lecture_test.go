@@ -28,6 +28,7 @@ func TestLectureFaults(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+			s.TestedLectures = []string{"one"} // which spares only a server the replay
 			s.Stories = fstest.MapFS{
 				"walk.txt":         {Data: walk},
 				"lectures/one.txt": {Data: []byte(strings.Replace(text, test.old, test.new, 1))},

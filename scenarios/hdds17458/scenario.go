@@ -67,6 +67,7 @@ func Scenario() *engine.Scenario {
 		EventKinds: eventKinds,
 
 		CaptionsTellChanges: true,
+		TestedLectures:      []string{"diverge"},
 
 		Diffs:    diffs,
 		Race:     findRace,

@@ -26,10 +26,10 @@ type Lecture struct {
 	Stops []Stop           // in their running order
 	Bugs  []*engine.Scenario
 	// Mistake is what reading the file has found. It begins with the file and the line. If it is not nil, the lecture
-	// has no stops. [Lecture.Check] also finds the mistakes that take a replay.
+	// has no stops. [Lecture.Play] also finds the mistakes that take a replay.
 	Mistake error
 
-	check func() error
+	playOnce func() error
 }
 
 // A Stop is a chapter in the running order of a lecture.
@@ -59,7 +59,7 @@ func Lectures(all []*engine.Scenario) (lectures []*Lecture) {
 				l.Stops = nil
 				l.Mistake = err
 			}
-			l.check = sync.OnceValue(l.playAll)
+			l.playOnce = sync.OnceValue(l.Play)
 			lectures = append(lectures, l)
 		}
 	}

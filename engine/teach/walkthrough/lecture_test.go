@@ -136,3 +136,15 @@ func TestLectureMistakes(t *testing.T) {
 		})
 	}
 }
+
+// A replay takes as long as a hundred pages, so a server leaves it to the tests where it can.
+func TestTestedLectureIsNotPlayed(t *testing.T) {
+	lecture := openLecture(t, strings.Replace(twoBugs, "Before.", "{{om9}} lags.", 1))
+	lecture.Host.TestedLectures = []string{lecture.Name}
+	if err := lecture.Check(); err != nil {
+		t.Errorf("Check returns %v, want nil, since only a replay finds that mistake", err)
+	}
+	if lecture.Play() == nil {
+		t.Error("Play returns nil, want the mistake of the mark")
+	}
+}

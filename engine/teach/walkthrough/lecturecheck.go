@@ -20,12 +20,18 @@ var (
 	termPattern = regexp.MustCompile(`\[\[([^\]|\n]*)(?:\|[^\]\n]*)?\]\]`)
 )
 
-// Check returns the mistakes of the lecture, each on a line that begins with its file and line. It returns nil only if
-// each chapter opens, and shows no mark or command as text. Its first call plays all chapters.
-func (l *Lecture) Check() error { return l.check() }
+// Check is like [Lecture.Play], but plays the lecture only once, and not at all if it is among the TestedLectures of
+// its host.
+func (l *Lecture) Check() error {
+	if slices.Contains(l.Host.TestedLectures, l.Name) {
+		return l.Mistake
+	}
+	return l.playOnce()
+}
 
-// playAll returns the mistake of the file, or else those of the stops.
-func (l *Lecture) playAll() error {
+// Play plays all chapters, and returns the mistakes of the lecture, each on a line that begins with its file and line.
+// It returns nil only if each chapter opens, and shows no mark or command as text.
+func (l *Lecture) Play() error {
 	if l.Mistake != nil {
 		return l.Mistake
 	}

@@ -11,7 +11,7 @@ import (
 // AllLectures returns the [walkthrough.Lectures] of the reports. Callers must not modify them.
 func AllLectures(p *URLs) []*walkthrough.Lecture { return p.lectures }
 
-// Lectures returns the lectures that can be taught, which are those without a mistake. Its first call plays them.
+// Lectures returns the lectures that can be taught, which are those without a mistake. Its first call may play them.
 func Lectures(p *URLs) []*walkthrough.Lecture {
 	return slices.DeleteFunc(slices.Clone(p.lectures), func(l *walkthrough.Lecture) bool { return l.Check() != nil })
 }

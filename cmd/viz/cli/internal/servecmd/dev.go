@@ -169,6 +169,7 @@ func (d *devServer) loadScenarios() ([]*engine.Scenario, error) {
 			changed.AnswerText = string(answer)
 		}
 		changed.Stories = os.DirFS(filepath.Join(dir, "stories"))
+		changed.TestedLectures = nil // no test has seen the edits
 		changed.ClaimsText = string(claims)
 		changed.Claims = nil
 		ready, err := changed.Ready()

@@ -71,7 +71,7 @@ func timeClick(tb *tab, selector string) float64 {
 		if err != nil {
 			return err
 		}
-		if err := at.press(ctx, selector); err != nil {
+		if err := at.press(ctx, selector, scriptOn); err != nil {
 			return err
 		}
 		pause(press)

@@ -67,7 +67,7 @@ func (tb *tab) slowClick(selector string, between func()) {
 			return err
 		}
 		return tb.act(ctx, func() error {
-			if err := at.press(ctx, selector); err != nil {
+			if err := at.press(ctx, selector, tb.scripts); err != nil {
 				return err
 			}
 			between()
@@ -88,8 +88,14 @@ func (tb *tab) aim(ctx context.Context, selector string) (at target, err error) 
 	return at, err
 }
 
-func (at target) press(ctx context.Context, selector string) error {
-	if err := errors.Join(at.send(ctx, chromedp.MouseMoved), at.send(ctx, chromedp.MousePressed)); err != nil {
+func (at target) press(ctx context.Context, selector string, s scripting) error {
+	// A move waits for the next frame, or else for five seconds. The shell without scripts draws no frames.
+	if s == scriptOn {
+		if err := at.send(ctx, chromedp.MouseMoved); err != nil {
+			return err
+		}
+	}
+	if err := at.send(ctx, chromedp.MousePressed); err != nil {
 		return err
 	}
 	miss, err := script[string](ctx, "("+checkPress+")("+quote(selector)+")")

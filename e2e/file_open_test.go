@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/dom"
+	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 )
 
@@ -26,8 +28,13 @@ func (tb *tab) choose(selector string, names ...string) {
 		}
 		names[i] = path
 	}
+	tb.wait(selector)
 	tb.step("choose files", func(ctx context.Context) error {
-		_, err := chromedp.Run(ctx, chromedp.SetUploadFiles(selector, names))
+		field, err := chromedp.Call(ctx, runtime.Evaluate, runtime.EvaluateParams{Expression: "document.querySelector(" + quote(selector) + ")"})
+		if err != nil {
+			return err
+		}
+		_, err = chromedp.Call(ctx, dom.SetFileInputFiles, dom.SetFileInputFilesParams{Files: names, ObjectID: field.Result.ObjectID})
 		return err
 	})
 }

@@ -71,7 +71,7 @@ func tests(m *testing.M) bool {
 	}
 	defer os.RemoveAll(scratch)
 	defer func() {
-		for _, b := range []*browser{shells[scriptOn], shells[scriptOff], screenshotShell, whole} {
+		for _, b := range []*browser{shells[scriptOn], shells[scriptOff], paintingShells[scriptOn], paintingShells[scriptOff], whole} {
 			b.stop()
 		}
 	}()
@@ -108,26 +108,32 @@ var (
 	// shells are Chromium without what is around a page. Where there is none, they are
 	// whole browsers, in which a test takes three times the work.
 	shells = map[scripting]*browser{
-		scriptOn:  {names: shellNames, flags: quickLoads},
+		scriptOn:  {names: shellNames, flags: append(slices.Clip(quickLoads), paintNothing)},
 		scriptOff: {names: shellNames, flags: append(slices.Clip(withoutScripts), drawOnMainThread)},
 	}
-	// screenshotShell replaces the shell without scripts while VIZ_SHOTS asks for pictures.
-	screenshotShell = &browser{names: shellNames, flags: withoutScripts}
+	// paintingShells also paint their pages, for screenshots and benchmarks.
+	paintingShells = map[scripting]*browser{
+		scriptOn:  {names: shellNames, flags: quickLoads},
+		scriptOff: {names: shellNames, flags: withoutScripts},
+	}
 	// whole is what people have. It keeps pages that somebody has left, for the way back,
 	// which the shells do not.
 	whole = &browser{names: wholeNames}
 )
 
 var (
-	// quickLoads lets a tab keep its frame and its compositor from page to page, and starts no software GPU.
+	// quickLoads lets a tab keep its frame and its compositor from page to page, and starts no GPU process.
 	quickLoads = []chromedp.ExecAllocatorOption{
 		chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,RenderDocument"), // the first two are chromedp's
 		chromedp.Flag("disable-gpu", true),
+		chromedp.Flag("in-process-gpu", true),
 	}
 	withoutScripts = append(slices.Clip(quickLoads), chromedp.Flag("blink-settings", "scriptEnabled=false"))
 	// drawOnMainThread speeds up the sweeps of layouts. They load hundreds of pages, and a compositor's thread would
 	// draw each of them several times. A browser with this flag never finishes a screenshot.
 	drawOnMainThread = chromedp.Flag("disable-threaded-compositing", true)
+	// paintNothing leaves the compositor no memory for pixels. Layout, frames and hit tests stay as they are.
+	paintNothing = chromedp.Flag("force-gpu-mem-available-mb", "1")
 )
 
 var (

@@ -15,6 +15,8 @@ import (
 
 	"github.com/chromedp/cdproto"
 	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/css"
+	"github.com/chromedp/cdproto/dom"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
@@ -39,11 +41,12 @@ type tab struct {
 }
 
 // newTab opens an empty tab, 1280 by 900, that closes when the test ends. Its browser
-// loads a page again when somebody comes back to it.
+// loads a page again when somebody comes back to it. It paints only for a benchmark, or if VIZ_SHOTS asks for pictures.
 func newTab(t testing.TB, s scripting) *tab {
 	t.Helper()
-	if s == scriptOff && os.Getenv("VIZ_SHOTS") != "" {
-		return tabOf(t, s, screenshotShell)
+	_, isBenchmark := t.(*testing.B)
+	if isBenchmark || os.Getenv("VIZ_SHOTS") != "" {
+		return tabOf(t, s, paintingShells[s])
 	}
 	return tabOf(t, s, shells[s])
 }
@@ -94,10 +97,24 @@ func openTab(parent context.Context, t testing.TB, s scripting, options ...chrom
 		_, err := chromedp.Call(ctx, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
 		return err
 	})
+	tb.stopMirroring()
 	tb.becomeVisitor()
 	tb.before(heldTimers)
 	tb.size(1280, 900)
 	return tb
+}
+
+// stopMirroring keeps the browser from sending chromedp the nodes and style sheets of each page. The harness asks by
+// script, so none of chromedp's actions on selectors work.
+func (tb *tab) stopMirroring() {
+	tb.t.Helper()
+	tb.step("switching off the inspector", func(ctx context.Context) error {
+		if _, err := chromedp.Call(ctx, css.Disable, cdp.Empty{}); err != nil {
+			return err
+		}
+		_, err := chromedp.Call(ctx, dom.Disable, cdp.Empty{})
+		return err
+	})
 }
 
 // visitors counts the tabs of all tests.

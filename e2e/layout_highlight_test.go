@@ -26,7 +26,7 @@ const (
 func TestHighlightStandsOut(t *testing.T) {
 	t.Parallel()
 	base := common(t)
-	tb := newTab(t, scriptOn)
+	tb := tabOf(t, scriptOn, paintingShells[scriptOn])
 	tb.motion(false)
 	openOtherNote := func() { tb.open(base + noteOnNothing) }
 	removeHighlights := func() {

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"testing"
 
 	"interleave/e2e/sweep"
@@ -38,27 +39,34 @@ func TestNothingJumps(t *testing.T) { testNothingJumps(t, sweep.Sample) }
 
 func testNothingJumps(t *testing.T, p sweep.Portion) {
 	t.Parallel()
-	base := common(t)
+	var starts []string
 	for _, s := range scenarios.All() {
-		t.Run(s.ID, func(t *testing.T) {
+		random := enginetest.RandomRun(s, rand.New(rand.NewPCG(7, 6)))
+		starts = append(starts, "/s/"+s.ID+"?k=0&p=report", random.AtStep(0).String())
+	}
+	base := common(t)
+	for i, start := range sweep.Cases(p, starts) {
+		t.Run(strconv.Itoa(i), func(t *testing.T) {
 			tb := newTab(t, scriptOn)
-			report := "/s/" + s.ID + "?k=0&p=report"
-			if p == sweep.Sample {
-				tb.size(1280, 720)
-				openLive(tb, base+report)
-				if over := eval[int](tb, belowTheBar); over > 0 {
-					t.Errorf("at 1280 by 720 the diagram is %d pixels too high", over)
-				}
-			}
-			random := enginetest.RandomRun(s, rand.New(rand.NewPCG(7, 6)))
-			for _, start := range sweep.Cases(p, []string{report, random.AtStep(0).String()}) {
-				for _, size := range [][2]int{{1366, 650}, {390, 844}} {
-					tb.size(size[0], size[1])
-					openLive(tb, base+start)
-					stepThrough(t, tb)
-				}
+			for _, size := range [][2]int{{1366, 650}, {390, 844}} {
+				tb.size(size[0], size[1])
+				openLive(tb, base+start)
+				stepThrough(t, tb)
 			}
 		})
+	}
+}
+
+func TestDiagramEndsAboveTheBar(t *testing.T) {
+	t.Parallel()
+	base := common(t)
+	tb := newTab(t, scriptOn)
+	tb.size(1280, 720)
+	for _, s := range scenarios.All() {
+		openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
+		if over := eval[int](tb, belowTheBar); over > 0 {
+			t.Errorf("at 1280 by 720 the diagram of %s is %d pixels too high", s.ID, over)
+		}
 	}
 }
 

@@ -4,7 +4,6 @@ package e2e_test
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"unicode"
@@ -17,16 +16,12 @@ import (
 
 // TestReadings reads each walkthrough by keyboard. It answers the questions rightly and wrongly in
 // turn, tries the other orders, and makes the moves. A screen reader must get each result, and Next must keep its place.
-// The quick test reads the walkthroughs of the five tickets.
 func TestReadings(t *testing.T) { testReadings(t, sweep.Sample) }
 
 func testReadings(t *testing.T, p sweep.Portion) {
 	t.Parallel()
 	base := common(t)
-	for _, s := range scenarios.All() {
-		if !p.Takes(slices.Contains(tickets, s.ID)) {
-			continue
-		}
+	for _, s := range sweep.Cases(p, scenarios.All()) {
 		if walkthrough.Has(s) {
 			t.Run(s.ID, func(t *testing.T) {
 				t.Parallel()

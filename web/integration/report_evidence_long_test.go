@@ -17,7 +17,11 @@ func sweepLinksSayWhatTheyShow(t *testing.T, cases sweep.Portion) {
 }
 
 func TestLargeClaimLinksOpenOnWhatTheyShow(t *testing.T) {
-	for _, s := range listed() {
+	sweepClaimLinksOpenOnWhatTheyShow(t, sweep.Sample)
+}
+
+func sweepClaimLinksOpenOnWhatTheyShow(t *testing.T, cases sweep.Portion) {
+	for _, s := range sweep.Cases(cases, listed()) {
 		t.Run(s.ID, func(t *testing.T) { testClaimLinksOpenOnWhatTheyShow(t, searching(t, configOf(s)), s) })
 	}
 }

@@ -17,3 +17,9 @@ func TestRestOfLinksSayWhatTheyShow(t *testing.T) { sweepLinksSayWhatTheyShow(t,
 func TestRestOfAnswersViolateTheProperty(t *testing.T) { testAnswersViolateTheProperty(t, sweep.Rest) }
 
 func TestRestOfEveryChangeOfSettings(t *testing.T) { testChangesOfOtherRuns(t, sweep.Rest) }
+
+func TestRestOfClaimLinksOpenOnWhatTheyShow(t *testing.T) {
+	sweepClaimLinksOpenOnWhatTheyShow(t, sweep.Rest)
+}
+
+func TestRestOfSavedPagesTellWhatTheServerDoes(t *testing.T) { compareSavedReports(t, sweep.Rest) }

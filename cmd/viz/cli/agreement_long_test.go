@@ -38,7 +38,13 @@ func testOutputsAgreeOnPresets(t *testing.T, cases sweep.Portion) {
 	})
 }
 
-func TestLargeMenuAgreesWithBoxes(t *testing.T) { eachReport(t, compareMenu) }
+func TestLargeMenuAgreesWithBoxes(t *testing.T) { testMenuAgreesWithBoxes(t, sweep.Sample) }
+
+func testMenuAgreesWithBoxes(t *testing.T, cases sweep.Portion) {
+	for _, s := range sweep.Cases(cases, testScenarios()) {
+		t.Run(s.ID, func(t *testing.T) { compareMenu(t, newPageServer(t), s) })
+	}
+}
 
 func TestLargeOutputsAgreeOnThePatch(t *testing.T) { eachReport(t, comparePatchVerdicts) }
 

@@ -13,3 +13,5 @@ import (
 func TestRestOfOutputsAgreeOnPresets(t *testing.T) { testOutputsAgreeOnPresets(t, sweep.Rest) }
 
 func TestRestOfOutputsAgreeOnRandomRuns(t *testing.T) { testOutputsAgreeOnRandomRuns(t, sweep.Rest) }
+
+func TestRestOfMenuAgreesWithBoxes(t *testing.T) { testMenuAgreesWithBoxes(t, sweep.Rest) }

@@ -39,22 +39,24 @@ func (p NarratedState) OmitsNode(n scene.Node) bool {
 }
 
 // Drawn returns the places of a node that the diagram does not omit, in the order of a line {{draws …}}. An arrow
-// remains only if it still leads to the same place, directly or through a queue that the line has put between the two.
+// remains only if it still leads to the same place, directly or through queues that the line has put between the two.
 func (p NarratedState) Drawn(n scene.Node) []scene.Place {
 	places := slices.DeleteFunc(slices.Clone(n.Places), p.Omits)
 	position := func(place scene.Place) int { return slices.Index(p.drawn, placePrefix+place.ID()) }
 	slices.SortStableFunc(places, func(a, b scene.Place) int { return position(a) - position(b) })
-	declared := slices.Clone(places)
-	leadsTo := func(from, to int) bool {
-		if from < 0 || to >= len(declared) {
-			return false
+	hasArrow := make([]bool, len(places))
+	for from, place := range places {
+		to := slices.IndexFunc(places, func(next scene.Place) bool { return followsIn(n, place, next) })
+		if to <= from || slices.ContainsFunc(places[from:to], func(passed scene.Place) bool { return !passed.Flows }) {
+			continue
 		}
-		return declared[from].Flows && followsIn(n, declared[from], declared[to])
+		for i := from; i < to; i++ {
+			hasArrow[i] = true
+		}
 	}
-	isPassed := func(i int) bool { return leadsTo(i-1, i+1) && declared[i].Flows }
 	for i, place := range places {
 		if isLast := place.ID() == n.Places[len(n.Places)-1].ID(); !isLast {
-			places[i].Flows = leadsTo(i, i+1) || isPassed(i) || isPassed(i+1)
+			places[i].Flows = hasArrow[i]
 		}
 		places[i].Descends = place.Descends && (!p.IsArranged() || len(places) == len(n.Places))
 	}

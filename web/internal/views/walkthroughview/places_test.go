@@ -179,7 +179,7 @@ func TestChangesFlowThroughTheDoubleBuffer(t *testing.T) {
 	for _, p := range flushes.newDiagram().Scene.Node("om1").Places {
 		got += p.Title + map[bool]string{true: " → ", false: ". "}[p.Flows]
 	}
-	if want := "Table cache → Double buffer → RocksDB. DeleteBucket returns. "; got != want {
+	if want := "Table cache → Double buffer → Flushing → RocksDB. DeleteBucket returns. "; got != want {
 		t.Errorf("the chapter draws %q, want %q", got, want)
 	}
 }

@@ -68,6 +68,7 @@ func TestOwnRunScores(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	openLive(tb, base+solvedTask+"&k=7") // at its start, a link has chosen nothing
 	chooseEvents(tb, "e1.e1")
+	awaitAddressOfState(t, tb, base) // the address follows quick steps after a pause
 	tb.reload()
 	tb.wait("html[data-live]")
 	chooseEvents(tb, "a2")

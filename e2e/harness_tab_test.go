@@ -37,6 +37,7 @@ type tab struct {
 	timeout time.Duration // of each step
 	allowed []string
 	hurries bool   // it does not wait until its page is idle
+	paints  bool   // it is from newPaintingTab
 	window  [2]int // the size that was set last
 }
 
@@ -49,6 +50,14 @@ func newTab(t testing.TB, s scripting) *tab {
 		return tabOf(t, s, paintingShells[s])
 	}
 	return tabOf(t, s, shells[s])
+}
+
+// newPaintingTab is newTab with scripts, for tests that look at pixels.
+func newPaintingTab(t testing.TB) *tab {
+	t.Helper()
+	tb := tabOf(t, scriptOn, paintingShells[scriptOn])
+	tb.paints = true
+	return tb
 }
 
 // newWindow is newTab for tests that copy, or leave a page and come back: with scripts, the

@@ -82,7 +82,7 @@ func TestDownNodeShowsItsDisk(t *testing.T) {
 // The band of queues neither keeps its colour on a crashed node, nor covers the outline of the node's box.
 func TestCrashReachesTheShelves(t *testing.T) {
 	t.Parallel()
-	tb := newTab(t, scriptOn)
+	tb := newPaintingTab(t)
 	tb.size(1440, 780)
 	tb.open(common(t) + "/s/hdds-17458?p=report&v=crash.on&e=cx1")
 	boxOf := func(selector string) image.Rectangle {

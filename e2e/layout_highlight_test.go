@@ -26,7 +26,7 @@ const (
 func TestHighlightStandsOut(t *testing.T) {
 	t.Parallel()
 	base := common(t)
-	tb := tabOf(t, scriptOn, paintingShells[scriptOn])
+	tb := newPaintingTab(t)
 	tb.motion(false)
 	openOtherNote := func() { tb.open(base + noteOnNothing) }
 	removeHighlights := func() {
@@ -70,6 +70,9 @@ func TestHighlightStandsOut(t *testing.T) {
 // pixels returns a picture of the window.
 func (tb *tab) pixels() (picture image.Image) {
 	tb.t.Helper()
+	if !tb.paints {
+		tb.t.Fatal("this tab may show no pixels: take one from newPaintingTab")
+	}
 	tb.step("take a picture", func(ctx context.Context) error {
 		shot, err := chromedp.Call(ctx, page.CaptureScreenshot, page.CaptureScreenshotParams{})
 		if err != nil {

@@ -67,7 +67,7 @@ func TestSavedPageSurvivesItsJourney(t *testing.T) {
 // TestEmbedPlaysInALocalFile looks at the pixels, since no script can look into the frame.
 func TestEmbedPlaysInALocalFile(t *testing.T) {
 	t.Parallel()
-	tb := newTab(t, scriptOn)
+	tb := newPaintingTab(t)
 	tb.size(1000, 700)
 	tb.open(common(t) + "/help") // the tab may then ask this server
 	embed := common(t) + "/s/hdds-17458/embed?k=15&p=report"

@@ -1,0 +1,112 @@
+package hdds17579
+
+import "interleave/engine"
+
+// patchedPresets returns the report's runs with the patch, and those that the patch does not fix.
+func patchedPresets() []engine.Preset {
+	return []engine.Preset{
+		{
+			Name:     "patched",
+			Headline: "fresh-default",
+			Setup:    "patched stall=on",
+			Events:   "st2-2." + twoQueued + "rd2-d.rl2-2.a2.a2.s2.f2.rd2-d",
+			Title:    "with the patch om2 reports that it is not ready. The client retries, and finds both keys",
+		},
+		{
+			Name:     "patched-no-backlog",
+			Label:    "New leader, no backlog",
+			ShowAt:   14,
+			Headline: "fresh-default",
+			Setup:    "patched before=1",
+			Events:   readyCaughtUp + "rd2-d",
+			Title:    "with the patch, a new leader that has flushed all earlier writes is ready at once",
+		},
+		{
+			Name:     "patched-restart",
+			Label:    "Single OM restart",
+			Headline: "fresh-default",
+			Setup:    "term-check-restart",
+			Events:   unflushedRestart + ".a1.a1.s1.f1.rd1-d",
+			Title:    "with the patch the restarted OM is not ready until it has flushed its writes",
+		},
+		{
+			Name:     "patched-linearizable",
+			Label:    "Read while a lock is held",
+			ShowAt:   12,
+			Headline: "fresh-leader-only",
+			Setup:    "term-check-lin stall=on",
+			Events:   "st2-2." + readyTooEarlyRun + "rd2-l.rd2-l.rl2-2.a2.s2.f2.rd2-l.ix2.sv2",
+			Title:    "with the patch a leader-only read is retried until the key is there",
+		},
+		{
+			Name:     "limit",
+			Label:    "Allow-follower read",
+			Headline: "fresh-allow-follower",
+			Setup:    "term-check-lin",
+			Events:   readyTooEarlyRun + "rd2-f.ix2.sv2",
+			Title:    "an allow-follower read can still miss an acknowledged write on the new leader. This run needs Ratis 3.2.2 or later",
+		},
+		{
+			Name:     "limit-lease",
+			Label:    "Local-lease read",
+			Headline: "fresh-local-lease",
+			Setup:    "term-check-lease",
+			Events:   oneAcked + "el2.rd2-s",
+			Title:    "a local-lease read can still miss an acknowledged write on the new leader",
+		},
+		{
+			Name:     "limit-follower",
+			Label:    "Read on a follower",
+			Headline: "fresh-follower",
+			Setup:    "term-check-lin stall=on",
+			Events:   laggingFollower,
+			Title:    "a linearizable read from a follower that is behind can still miss an acknowledged write",
+		},
+		{
+			Name:     "stuck",
+			Label:    "Patch without HDDS-10546",
+			Group:    engine.GroupOther,
+			Headline: "idle-leader-ready",
+			Setup:    "term-check-none",
+			Events:   readyTooEarlyRun + "a2.s2.f2.rd2-d",
+			Title:    "with the patch on master just before HDDS-10546, whose code no release has, a leader has flushed everything and is still not ready",
+		},
+		{
+			Name:     "limit-single",
+			Label:    "Allow-follower, single OM",
+			Headline: "fresh-allow-follower",
+			Setup:    "term-check-restart option=linearizable reads=allow-follower",
+			Ours:     true,
+			FoundIn:  "the report",
+			Events:   "w1.c1.h1.a1.cx1.rs1.el1.rd1-f.ix1.sv1",
+			Title:    "an allow-follower read on a single OM can still miss a write right after a restart",
+		},
+		{
+			Name:     "limit-election",
+			Label:    "Read before the election",
+			Headline: "fresh-follower",
+			Setup:    "term-check-restart option=linearizable reads=allow-follower",
+			Ours:     true,
+			Events:   "w1.c1.h1.a1.cx1.rs1.rd1-f.el1.ix1.sv1",
+			Title:    "a read can miss a write if it arrives at a restarted single OM just before the election, and reaches Ratis just after it",
+		},
+		{
+			Name:     "limit-terms",
+			Label:    "Re-elected during a read",
+			Headline: "fresh-leader-only",
+			Setup:    "patched before=0 terms=3 option=linearizable reads=leader-only",
+			Ours:     true,
+			Events:   "el2-3.r2-3.c2.cf2.w2.r2-3.c2.h2.a2.rd1-l.r2-1.r2-1.el1.r1-2.c1.cf1.h1.cf1.ix1.sv1",
+			Title:    "a leader-only read could miss a write if its thread stalls while its OM loses the lead and gets it back",
+		},
+		{
+			Name:     "limit-no-hint",
+			Label:    "No-hint read with a lease",
+			Headline: "fresh-no-hint",
+			Setup:    "patched lease=on reads=no-hint",
+			Ours:     true,
+			Events:   oneAcked + "el2.rd2-n",
+			Title:    "with the local lease on, a read without a hint can still miss an acknowledged write on the new leader",
+		},
+	}
+}
